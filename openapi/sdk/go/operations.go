@@ -1835,9 +1835,10 @@ func (group *PaymentsAPI) Cancel(ctx context.Context, paymentID string, options 
 //
 // A confirmed reservation can have any number of payments, each by card up to the amount that is due.
 //
-// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or
-// `bank_transfer`: any amount, also after a cancellation. It confirms a held reservation, and an excess is
-// credit.
+// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`,
+// `bank_transfer` or the id of one of the property's `payment_methods`: any amount, also after a cancellation.
+// It confirms a held reservation, and an excess is credit. Cash that settles the balance to the property's
+// `cash_step_amount` has its difference written off.
 //
 // Scope: `payments:write` or `billing:write` or `hotel:manage`.
 func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
@@ -2039,6 +2040,23 @@ func (group *PaymentsAPI) ListCreditNotesAll(ctx context.Context, paymentID stri
 	}}
 }
 
+// MoveCredit: Move credit to another reservation.
+//
+// For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method
+// `moved_credit`, or neither is done. The bank is not involved, even for a card payment. Only staff refunds the
+// new payment, and voiding it takes the move back. It is `failed` with `credit_changed` if a payment of the same
+// payer was refunded at the same time.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *PaymentsAPI) MoveCredit(ctx context.Context, paymentID string, body *CreditMove, options ...Option) (*Payment, error) {
+	return send[Payment](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/move-credit", paymentID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // RetryRefund: Retry a refund that failed.
 //
 // For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
@@ -2072,10 +2090,10 @@ func (group *PaymentsAPI) SettleRefund(ctx context.Context, paymentID string, re
 
 // VoidPayment: Void a payment.
 //
-// For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
-// `cash`, `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again,
-// the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
-// is.
+// For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund,
+// with its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt
+// is made. Moved credit returns to the booking that it came from. A payment that is voided already is returned
+// as it is; giving it another method is refused.
 //
 // Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
 func (group *PaymentsAPI) VoidPayment(ctx context.Context, paymentID string, body *PaymentVoid, options ...Option) (*Payment, error) {
@@ -2162,6 +2180,10 @@ func (group *PropertiesAPI) AllocateCompanyPayment(ctx context.Context, hotelID 
 // its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
 // method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
 // `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+//
+// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no
+// free room, and the calendar's restrictions do not apply. It can be cancelled for at least seven days, unless
+// it is checked in or out.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
@@ -2291,6 +2313,23 @@ func (group *PropertiesAPI) CreateCompanyPayment(ctx context.Context, hotelID st
 	return send[CompanyEntry](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/payments", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCompanySettlement: Settle reservations with a portal or an agent.
+//
+// Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It
+// is offset against the account's other open items, and then against the `payout`. A difference stays open until
+// it is paid or written off. `reverseCompanyPayment` takes the entry back. If a reservation changes later, the
+// difference is unsettled again.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCompanySettlement(ctx context.Context, hotelID string, companyID string, body *CompanySettlementCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/settlements", hotelID, companyID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2437,6 +2476,22 @@ func (group *PropertiesAPI) CreateRoomType(ctx context.Context, hotelID string, 
 	return send[PropertyRoomType](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/room-types", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateSale: Record a sale without a booking.
+//
+// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's
+// `cash_step_amount`, and goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second
+// sale.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateSale(ctx context.Context, hotelID string, body *SaleCreate, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/sales", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2735,6 +2790,41 @@ func (group *PropertiesAPI) Get(ctx context.Context, hotelID string, options ...
 	return send[Property](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}", hotelID),
+	}, options)
+}
+
+// GetAdjustmentsCsvParams are the parameters of Properties.GetAdjustmentsCsv.
+type GetAdjustmentsCsvParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Only those of this user or client
+	By string
+}
+
+func (params *GetAdjustmentsCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "by", params.By)
+	}
+	return query
+}
+
+// GetAdjustmentsCsv: Get the adjustments by staff as a table.
+//
+// One CSV file with all items of `listAdjustments`.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetAdjustmentsCsv(ctx context.Context, hotelID string, params *GetAdjustmentsCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/adjustments.csv", hotelID),
+		query:  params.query(),
 	}, options)
 }
 
@@ -3122,7 +3212,8 @@ func (group *PropertiesAPI) GetGuest(ctx context.Context, hotelID string, guestI
 // GetNightAudit: Get the night audit.
 //
 // A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
-// guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+// guests who have neither arrived nor left, stays without a room, unpaid amounts, missing invoices and
+// overbooked nights.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
@@ -3308,6 +3399,18 @@ func (group *PropertiesAPI) GetRoomType(ctx context.Context, hotelID string, roo
 	}, options)
 }
 
+// GetSale: Get a sale without a booking.
+//
+// With its lines and taxes, from which a till can print a receipt.
+//
+// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetSale(ctx context.Context, hotelID string, saleNumber int32, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/sales/{sale_number}", hotelID, saleNumber),
+	}, options)
+}
+
 // GetStaff: Get the staff of a property.
 //
 // For managers of the property and administrators.
@@ -3357,8 +3460,9 @@ func (params *GetSummaryReportParams) query() url.Values {
 // GetSummaryReport: Get the sums of a period.
 //
 // Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
-// last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
-// on the business date of its posting. With `Accept: text/csv` it is the one table that `table` names.
+// last year. A night counts on its date. Any other line of a folio counts on the business date of its posting.
+// When a closed night changes, its rooms, guests and room revenue are corrected, and its other revenue and taxes
+// count on the day of the change. With `Accept: text/csv` it is the one table that `table` names.
 //
 // Scope: `reports:read` or `books:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetSummaryReport(ctx context.Context, hotelID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
@@ -3402,6 +3506,19 @@ func (group *PropertiesAPI) GetTapeChart(ctx context.Context, hotelID string, pa
 	}, options)
 }
 
+// GetTaxChange: Get the progress of a change of taxes.
+//
+// After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes
+// has its usual events.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetTaxChange(ctx context.Context, hotelID string, options ...Option) (*TaxChange, error) {
+	return send[TaxChange](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/tax-change", hotelID),
+	}, options)
+}
+
 // GetTrialBalanceParams are the parameters of Properties.GetTrialBalance.
 type GetTrialBalanceParams struct {
 	// The day at whose end the balances are taken; by default the open day so far
@@ -3418,7 +3535,8 @@ func (params *GetTrialBalanceParams) query() url.Values {
 
 // GetTrialBalance: Get the trial balance.
 //
-// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances
+// of `deposits` are the prepayments by their rate of VAT.
 //
 // Scope: `books:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetTrialBalance(ctx context.Context, hotelID string, params *GetTrialBalanceParams, options ...Option) (*TrialBalance, error) {
@@ -3610,6 +3728,66 @@ func (group *PropertiesAPI) ListAll(ctx context.Context, params *ListPropertiesP
 			return nil, err
 		}
 		return &page[Property]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListAdjustmentsParams are the parameters of Properties.ListAdjustments.
+type ListAdjustmentsParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Only those of this user or client
+	By string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListAdjustmentsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "by", params.By)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListAdjustments: List the adjustments by staff.
+//
+// Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors,
+// by date, for at most 732 days.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListAdjustments(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) (*AdjustmentPage, error) {
+	return send[AdjustmentPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/adjustments", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAdjustmentsAll returns what ListAdjustments returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListAdjustmentsAll(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) *Iterator[Adjustment] {
+	var next ListAdjustmentsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Adjustment]{next: func(cursor string) (*page[Adjustment], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListAdjustments(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Adjustment]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -5204,6 +5382,54 @@ func (group *PropertiesAPI) ListRoomsAll(ctx context.Context, hotelID string, pa
 	}}
 }
 
+// ListSalesParams are the parameters of Properties.ListSales.
+type ListSalesParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListSalesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListSales: List the sales without a booking.
+//
+// The latest first, including those that were reversed.
+//
+// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListSales(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) (*SalePage, error) {
+	return send[SalePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/sales", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListSalesAll returns what ListSales returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListSalesAll(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) *Iterator[Sale] {
+	var next ListSalesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Sale]{next: func(cursor string) (*page[Sale], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListSales(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Sale]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListStaysParams are the parameters of Properties.ListStays.
 type ListStaysParams struct {
 	// The status; by default `in_house`
@@ -5262,6 +5488,58 @@ func (group *PropertiesAPI) ListStaysAll(ctx context.Context, hotelID string, pa
 			return nil, err
 		}
 		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListUninvoicedReservationsParams are the parameters of Properties.ListUninvoicedReservations.
+type ListUninvoicedReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListUninvoicedReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListUninvoicedReservations: List reservations without an invoice.
+//
+// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones,
+// those that ended before the property was moved to this server, and those of erased guests. The oldest come
+// first. Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty while
+// invoices are turned off.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListUninvoicedReservations(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/uninvoiced-reservations", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListUninvoicedReservationsAll returns what ListUninvoicedReservations returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListUninvoicedReservationsAll(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListUninvoicedReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListUninvoicedReservations(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -5446,6 +5724,21 @@ func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID s
 	}, options)
 }
 
+// ReverseSale: Reverse a sale without a booking.
+//
+// Takes back all its lines and its payment on the present business day. Staff returns any money by hand.
+// Repeating it changes nothing.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReverseSale(ctx context.Context, hotelID string, saleNumber int32, body *SaleReverse, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/sales/{sale_number}/reverse", hotelID, saleNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // RevokeInvitation: Take back an invitation.
 //
 // Without effect if there is none.
@@ -5515,6 +5808,21 @@ func (group *PropertiesAPI) SetRoomCondition(ctx context.Context, hotelID string
 	}, options)
 }
 
+// SetStaffName: Set the name of a colleague.
+//
+// All postings of this user at the property show it. It begins as the name of the account, does not follow
+// changes of the account, and is kept for as long as invoices are. The user can be one of another server, whose
+// postings were imported. A name that a colleague has gets a number, as in `Ada King(2)`.
+//
+// Scope: `staff:write`.
+func (group *PropertiesAPI) SetStaffName(ctx context.Context, hotelID string, userID string, body *StaffNameCreate, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}/name", hotelID, userID),
+		body:   optional(body),
+	}, options)
+}
+
 // SetStripeAccount: Set a hotel's Stripe account.
 //
 // New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
@@ -5543,15 +5851,33 @@ func (group *PropertiesAPI) UndoCalendarChange(ctx context.Context, hotelID stri
 	}, options)
 }
 
+// UpdatePropertyParams are the parameters of Properties.Update.
+type UpdatePropertyParams struct {
+	// If true, nothing changes: the response shows the property as it would be, and the reservations that would get
+	// other taxes
+	DryRun *bool
+}
+
+func (params *UpdatePropertyParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
 // Update: Change a property.
 //
-// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
+// taxes also apply to the open nights and extras of existing reservations, within about a minute: see
+// `getTaxChange`.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) Update(ctx context.Context, hotelID string, body *PropertyUpdate, options ...Option) (*Property, error) {
+func (group *PropertiesAPI) Update(ctx context.Context, hotelID string, body *PropertyUpdate, params *UpdatePropertyParams, options ...Option) (*Property, error) {
 	return send[Property](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/properties/{hotel_id}", hotelID),
+		query:  params.query(),
 		body:   optional(body),
 	}, options)
 }
@@ -5600,7 +5926,7 @@ func (group *PropertiesAPI) UpdateCompany(ctx context.Context, hotelID string, c
 
 // UpdateExtra: Change an extra.
 //
-// With another name it gets another id. Reservations keep the price that they have booked.
+// It keeps its id under another name. Reservations keep the price that they have booked.
 //
 // Scope: `hotel:write` or `hotel:manage`.
 func (group *PropertiesAPI) UpdateExtra(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, options ...Option) (*Extra, error) {
@@ -5950,6 +6276,24 @@ func (group *ReservationsAPI) Confirm(ctx context.Context, reservationID string,
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/confirm", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CorrectExternalAmount: Correct an amount of a portal or a former system.
+//
+// Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be
+// paid back. A `fee` or a `collected` amount closes the task `portal_amount`, and stands until the portal states
+// another. No card is charged or refunded. A reservation without such an amount gets 409. For the money of a
+// former system, people need a recent sign-in. Repeating it changes nothing. `If-Match` and `ETag` have the
+// version of the reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) CorrectExternalAmount(ctx context.Context, reservationID string, body *ExternalAmountCorrect, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/correct-external-amount", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -6571,9 +6915,9 @@ func (group *ReservationsAPI) UndoCheckIn(ctx context.Context, reservationID str
 
 // UndoCheckOut: Undo a check-out.
 //
-// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early
-// departure released are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing
-// changes.
+// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was
+// no check-in. Nights that an early departure released are taken again if they are free; otherwise 409
+// `sold-out` with the `night`, and nothing changes.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {

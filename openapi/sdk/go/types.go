@@ -44,6 +44,40 @@ type ActiveRules struct {
 	Service string `json:"service"`
 }
 
+// A posting by which staff has lowered a price, taken something back or paid money out.
+type Adjustment struct {
+	// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+	Amount Balance `json:"amount"`
+	// The user or client that has posted it.
+	By string `json:"by"`
+	// The name that the property keeps for that user.
+	ByName string `json:"by_name,omitempty"`
+	// The company whose account has it.
+	CompanyID string `json:"company_id,omitempty"`
+	// The business date of the posting.
+	Date string `json:"date"`
+	// A `refund` goes to a guest or a company, a `payout` is an expense in the cash book, and a `tip_payout` goes to
+	// staff. A waiver is a `discount`. `moved_credit` goes to another booking, and taking it back is a `reversal`.
+	Kind string `json:"kind"`
+	// For an agreed price: the total that the reservation would have had without it.
+	ListTotal *Balance `json:"list_total,omitempty"`
+	// The reason that staff has given.
+	Reason string `json:"reason,omitempty"`
+	// Its reservation.
+	ReservationID string `json:"reservation_id,omitempty"`
+}
+
+// One page of a list.
+type AdjustmentPage struct {
+	// The items of this page.
+	Items []Adjustment `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
 // The availability, rates and restrictions of a property.
 type Ari struct {
 	// The currency of all amounts.
@@ -83,8 +117,12 @@ type AriNight struct {
 type Article struct {
 	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
-	// Its id, by which it is posted to a folio like an extra. It changes with the name.
+	// Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+	// stored item with the same name, or else a new one.
 	ID string `json:"id"`
+	// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+	// can be posted with any amount.
+	Liability Liability `json:"liability,omitempty"`
 	// The name on bills; unique among the property's articles and extras.
 	Name string `json:"name"`
 	// Its only tax: one of the property's `taxes`, whose changes it follows.
@@ -95,6 +133,12 @@ type Article struct {
 type ArticleCreate struct {
 	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
+	// Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+	// stored item with the same name, or else a new one.
+	ID string `json:"id,omitempty"`
+	// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+	// can be posted with any amount.
+	Liability Liability `json:"liability,omitempty"`
 	// The name on bills; unique among the property's articles and extras.
 	Name string `json:"name"`
 	// Its only tax: one of the property's `taxes`, whose changes it follows.
@@ -700,6 +744,8 @@ type CashDayMethod struct {
 type CashDayPerson struct {
 	// The user or client, if that is known.
 	By string `json:"by,omitempty"`
+	// The name that the property keeps for that user.
+	ByName string `json:"by_name,omitempty"`
 	// The differences of counts, in minor units; negative if cash was short.
 	DifferenceAmount int64 `json:"difference_amount"`
 	// The payouts, in minor units.
@@ -720,6 +766,8 @@ type CashEntry struct {
 	Balance Balance `json:"balance"`
 	// The user or client that has handled the cash, if that is known.
 	By string `json:"by,omitempty"`
+	// The name that the property keeps for that user.
+	ByName string `json:"by_name,omitempty"`
 	// The company of a payment or a refund.
 	CompanyID string `json:"company_id,omitempty"`
 	// The business date.
@@ -727,8 +775,8 @@ type CashEntry struct {
 	// For a `count`: the cash that the drawer should have had, in minor units.
 	ExpectedAmount *int64 `json:"expected_amount,omitempty"`
 	// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
-	// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
-	// company.
+	// or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund`
+	// follows that of a reservation, a company or a sale.
 	Kind CashEntryKind `json:"kind"`
 	// From 1, without gaps.
 	Number int64 `json:"number"`
@@ -740,31 +788,34 @@ type CashEntry struct {
 	ReversedBy *int64 `json:"reversed_by,omitempty"`
 	// The `number` of the entry that it reverses.
 	Reverses *int64 `json:"reverses,omitempty"`
+	// The sale of a payment.
+	SaleNumber *int32 `json:"sale_number,omitempty"`
 }
 
 // An entry that staff makes.
 type CashEntryCreate struct {
 	// In the currency of the property. For a `count`, all cash in the drawer.
 	Amount Money `json:"amount"`
-	// `cash_in`, `cash_out`, `payout` or `count`.
+	// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
 	Kind CashEntryKind `json:"kind"`
 	// Required for a `payout`. An erasure keeps it, so it must not name a guest.
 	Reason string `json:"reason,omitempty"`
 }
 
 // The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
-// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
-// company.
+// or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund`
+// follows that of a reservation, a company or a sale.
 type CashEntryKind string
 
 const (
-	CashEntryKindCashIn   CashEntryKind = "cash_in"
-	CashEntryKindCashOut  CashEntryKind = "cash_out"
-	CashEntryKindPayout   CashEntryKind = "payout"
-	CashEntryKindCount    CashEntryKind = "count"
-	CashEntryKindReversal CashEntryKind = "reversal"
-	CashEntryKindPayment  CashEntryKind = "payment"
-	CashEntryKindRefund   CashEntryKind = "refund"
+	CashEntryKindCashIn    CashEntryKind = "cash_in"
+	CashEntryKindCashOut   CashEntryKind = "cash_out"
+	CashEntryKindPayout    CashEntryKind = "payout"
+	CashEntryKindCount     CashEntryKind = "count"
+	CashEntryKindReversal  CashEntryKind = "reversal"
+	CashEntryKindPayment   CashEntryKind = "payment"
+	CashEntryKindRefund    CashEntryKind = "refund"
+	CashEntryKindTipPayout CashEntryKind = "tip_payout"
 )
 
 // One page of a list.
@@ -1245,10 +1296,13 @@ type ChannelRateMapping struct {
 
 // A reservation as a portal has it.
 type ChannelReservation struct {
-	// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
-	// the portal has received, as far as the rate plan's policy allows.
+	// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
+	// the rate plan's policy has one.
 	CancellationFee *Money `json:"cancellation_fee,omitempty"`
-	// The portal's commission, for reports.
+	// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest
+	// pays the rest.
+	Collected *Money `json:"collected,omitempty"`
+	// The portal's commission. It is credited to the portal's account.
 	Commission *Money `json:"commission,omitempty"`
 	// The guest. No mail is sent.
 	Guest ChannelGuest `json:"guest"`
@@ -1855,6 +1909,9 @@ type Company struct {
 	CommissionPercent float64 `json:"commission_percent"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
+	// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+	// 10001.
+	DebtorNumber *int32 `json:"debtor_number,omitempty"`
 	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email string `json:"email,omitempty"`
 	// The property.
@@ -1895,6 +1952,10 @@ type CompanyAccount struct {
 	UninvoicedReservations []UninvoicedReservation `json:"uninvoiced_reservations"`
 	// The sum of all charges that are on no invoice, also of nights to come.
 	UninvoicedTotal Balance `json:"uninvoiced_total"`
+	// The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+	UnsettledReservations []CompanyReservationItem `json:"unsettled_reservations"`
+	// The collected amounts less the commission of all such reservations, also of stays to come.
+	UnsettledTotal Balance `json:"unsettled_total"`
 }
 
 // The part of a payment or a write-off that settles another entry.
@@ -1938,6 +1999,9 @@ type CompanyCreate struct {
 	CommissionPercent *float64 `json:"commission_percent,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
+	// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+	// 10001.
+	DebtorNumber *int32 `json:"debtor_number,omitempty"`
 	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email string `json:"email,omitempty"`
 	// The kind of its business.
@@ -1985,7 +2049,7 @@ type CompanyEntry struct {
 	// The kind of the entry.
 	Kind CompanyEntryKind `json:"kind"`
 	// How a payment was made.
-	Method PaymentMethodCode `json:"method,omitempty"`
+	Method string `json:"method,omitempty"`
 	// Counts the entries of the account, from 1.
 	Number int64 `json:"number"`
 	// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
@@ -1994,6 +2058,8 @@ type CompanyEntry struct {
 	Reason string `json:"reason,omitempty"`
 	// The text of a transfer.
 	Reference string `json:"reference,omitempty"`
+	// The reservations of a settlement.
+	Reservations []CompanyReservationItem `json:"reservations,omitempty"`
 	// The day on which the money moved, if one was entered.
 	ValueDate string `json:"value_date,omitempty"`
 	// The expense of a write-off.
@@ -2001,18 +2067,20 @@ type CompanyEntry struct {
 }
 
 // The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
-// a `refund_reversal` a refund, and a `write_off_reversal` a write-off.
+// a `refund_reversal` a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
 type CompanyEntryKind string
 
 const (
-	CompanyEntryKindInvoice          CompanyEntryKind = "invoice"
-	CompanyEntryKindCreditNote       CompanyEntryKind = "credit_note"
-	CompanyEntryKindPayment          CompanyEntryKind = "payment"
-	CompanyEntryKindReversal         CompanyEntryKind = "reversal"
-	CompanyEntryKindRefund           CompanyEntryKind = "refund"
-	CompanyEntryKindRefundReversal   CompanyEntryKind = "refund_reversal"
-	CompanyEntryKindWriteOff         CompanyEntryKind = "write_off"
-	CompanyEntryKindWriteOffReversal CompanyEntryKind = "write_off_reversal"
+	CompanyEntryKindInvoice            CompanyEntryKind = "invoice"
+	CompanyEntryKindCreditNote         CompanyEntryKind = "credit_note"
+	CompanyEntryKindPayment            CompanyEntryKind = "payment"
+	CompanyEntryKindReversal           CompanyEntryKind = "reversal"
+	CompanyEntryKindRefund             CompanyEntryKind = "refund"
+	CompanyEntryKindRefundReversal     CompanyEntryKind = "refund_reversal"
+	CompanyEntryKindWriteOff           CompanyEntryKind = "write_off"
+	CompanyEntryKindWriteOffReversal   CompanyEntryKind = "write_off_reversal"
+	CompanyEntryKindSettlement         CompanyEntryKind = "settlement"
+	CompanyEntryKindSettlementReversal CompanyEntryKind = "settlement_reversal"
 )
 
 // Why an entry is reversed.
@@ -2029,13 +2097,15 @@ type CompanyInvoiceCreate struct {
 	Until string `json:"until"`
 }
 
-// The kind of a company. It is a label: all kinds have the same terms.
+// The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first
+// booking.
 type CompanyKind string
 
 const (
 	CompanyKindCompany      CompanyKind = "company"
 	CompanyKindAgent        CompanyKind = "agent"
 	CompanyKindTourOperator CompanyKind = "tour_operator"
+	CompanyKindPortal       CompanyKind = "portal"
 )
 
 // One page of a list.
@@ -2062,13 +2132,27 @@ type CompanyPaymentCreate struct {
 	// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
 	// first.
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
-	// By default `bank_transfer`; not `card`.
-	Method PaymentMethodCode `json:"method,omitempty"`
+	// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+	Method string `json:"method,omitempty"`
 	// Records a refund instead: the property has paid this much of the company's credit back to it.
 	PayOut *bool `json:"pay_out,omitempty"`
 	// The text of the transfer.
 	Reference string `json:"reference,omitempty"`
 	// The day on which the money moved, today at the latest. The entry is posted today all the same.
+	ValueDate string `json:"value_date,omitempty"`
+}
+
+// A portal's payout, a payment net of commission, or commission that the property has paid.
+type CompanyPayoutCreate struct {
+	// In the currency of the property.
+	Amount Money `json:"amount"`
+	// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+	Method string `json:"method,omitempty"`
+	// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+	PayOut *bool `json:"pay_out,omitempty"`
+	// The text of the transfer.
+	Reference string `json:"reference,omitempty"`
+	// The day on which the money moved, today at the latest.
 	ValueDate string `json:"value_date,omitempty"`
 }
 
@@ -2090,6 +2174,24 @@ type CompanyReceivables struct {
 	CompanyID string `json:"company_id"`
 	// Its name.
 	Name string `json:"name"`
+}
+
+// The amounts between the property and a portal or an agent for one reservation.
+type CompanyReservationItem struct {
+	// The amount that the portal collects. It is negative if that has fallen since a settlement.
+	Collected Balance `json:"collected"`
+	// The commission that the property owes.
+	Commission Balance `json:"commission"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+}
+
+// The reservations to settle with a portal or an agent.
+type CompanySettlementCreate struct {
+	// The money that has moved for them, if any.
+	Payout *CompanyPayoutCreate `json:"payout,omitempty"`
+	// Some of the account's `unsettled_reservations`.
+	ReservationIds []string `json:"reservation_ids"`
 }
 
 // The entries of an account in a period.
@@ -2121,6 +2223,9 @@ type CompanyUpdate struct {
 	CommissionPercent *float64 `json:"commission_percent,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country *string `json:"country,omitempty"`
+	// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+	// 10001.
+	DebtorNumber *Nullable[int32] `json:"debtor_number,omitempty"`
 	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email *Nullable[string] `json:"email,omitempty"`
 	// The kind of its business.
@@ -2175,6 +2280,14 @@ type ContactDetails struct {
 	Phone string `json:"phone,omitempty"`
 	// The postcode.
 	Postcode string `json:"postcode,omitempty"`
+}
+
+// Credit that moves to another reservation.
+type CreditMove struct {
+	// In the payment's currency. By default the payer's credit, as far as the payment reaches.
+	Amount *Money `json:"amount,omitempty"`
+	// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+	ReservationID string `json:"reservation_id"`
 }
 
 // A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
@@ -2258,7 +2371,8 @@ const (
 
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
-	// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+	// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs
+	// `refunds:write`.
 	AgreedPrice *Money `json:"agreed_price,omitempty"`
 	// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
 	CancellationPolicy string `json:"cancellation_policy,omitempty"`
@@ -2479,7 +2593,7 @@ type EventNight struct {
 type EventObject struct {
 	// Whether a hotel can be booked, or a company can get new reservations.
 	Active *bool `json:"active,omitempty"`
-	// The amount of a payment or refund.
+	// The amount of a payment, a refund or a sale.
 	Amount *Money `json:"amount,omitempty"`
 	// The balance of a reservation or a folio.
 	Balance *Balance `json:"balance,omitempty"`
@@ -2525,8 +2639,8 @@ type EventObject struct {
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
 	// The hotel.
 	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and
-	// `feed`.
+	// The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates`
+	// and `feed`.
 	ID string `json:"id,omitempty"`
 	// The invoice that a payment was recorded for.
 	InvoiceID string `json:"invoice_id,omitempty"`
@@ -2535,14 +2649,14 @@ type EventObject struct {
 	// The date of an invoice.
 	IssuedOn string `json:"issued_on,omitempty"`
 	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
-	// `refund_reversal`, `write_off` or `write_off_reversal`.
+	// `refund_reversal`, `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
 	Kind string `json:"kind,omitempty"`
 	// The new lines of a folio, in the currency of its `balance`.
 	Lines []EventFolioLine `json:"lines,omitempty"`
 	// Of a guest who was a duplicate: the guest who stays.
 	MergedIntoID string `json:"merged_into_id,omitempty"`
 	// How a payment is made.
-	Method PaymentMethodCode `json:"method,omitempty"`
+	Method string `json:"method,omitempty"`
 	// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
 	MissingSince *time.Time `json:"missing_since,omitempty"`
 	// The nights of `availability` and `rates`.
@@ -2550,8 +2664,8 @@ type EventObject struct {
 	// The number of an invoice or a room.
 	Number string `json:"number,omitempty"`
 	// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `business_day`, `webhook_endpoint` or
-	// `feed`.
+	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `sale`, `business_day`,
+	// `webhook_endpoint` or `feed`.
 	Object string `json:"object"`
 	// The part of an invoice that is still to be paid.
 	Open *Money `json:"open,omitempty"`
@@ -2581,6 +2695,8 @@ type EventObject struct {
 	RoomTypeIds []string `json:"room_type_ids,omitempty"`
 	// The number of rooms of a reservation.
 	Rooms *int32 `json:"rooms,omitempty"`
+	// The number of a `sale`.
+	SaleNumber *int32 `json:"sale_number,omitempty"`
 	// The status of a reservation, stay, block, payment or refund.
 	Status string `json:"status,omitempty"`
 	// The rooms of a reservation.
@@ -2647,6 +2763,9 @@ type ExportedAccount struct {
 	Passkeys []string `json:"passkeys"`
 	// The address that is to replace it
 	PendingEmail string `json:"pending_email,omitempty"`
+	// The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are
+	// kept
+	StaffNames []string `json:"staff_names"`
 	// Whether two-step verification is on
 	TwoStep bool `json:"two_step"`
 }
@@ -2686,13 +2805,13 @@ type ExportedPayment struct {
 	// When it was started
 	CreatedAt time.Time `json:"created_at"`
 	// The guest's address at the time
-	Email string `json:"email"`
+	Email string `json:"email,omitempty"`
 	// `pay_…`
 	ID string `json:"id"`
 	// The invoice that it was recorded for
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// How it was paid
-	Method PaymentMethodCode `json:"method"`
+	Method string `json:"method"`
 	// The masked card, or the method at the hotel
 	MethodName string `json:"method_name,omitempty"`
 	// The guest's name on the receipt
@@ -2795,6 +2914,28 @@ type ExportedStay struct {
 	RoomTypeName string `json:"room_type_name"`
 }
 
+// The right value of an amount from another system.
+type ExternalAmountCorrect struct {
+	// Its whole new value in minor units, and not the difference. It can be 0.
+	Amount int64 `json:"amount"`
+	// The amount to correct.
+	Kind ExternalAmountKind `json:"kind"`
+}
+
+// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
+// up, the amount that it has `collected`, its `commission`, the money that was `paid_before` in a former system,
+// or the part of that which the property has paid back.
+type ExternalAmountKind string
+
+const (
+	ExternalAmountKindCollected          ExternalAmountKind = "collected"
+	ExternalAmountKindFee                ExternalAmountKind = "fee"
+	ExternalAmountKindCommission         ExternalAmountKind = "commission"
+	ExternalAmountKindPaidBefore         ExternalAmountKind = "paid_before"
+	ExternalAmountKindPaidBackInCash     ExternalAmountKind = "paid_back_in_cash"
+	ExternalAmountKindPaidBackByTransfer ExternalAmountKind = "paid_back_by_transfer"
+)
+
 // A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
 // cleaning.
 type Extra struct {
@@ -2803,7 +2944,7 @@ type Extra struct {
 	// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
 	// total, and cannot be chosen or removed.
 	Compulsory bool `json:"compulsory"`
-	// Its id. It changes with the name.
+	// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
 	ID string `json:"id"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
@@ -2833,6 +2974,8 @@ type ExtraCreate struct {
 	// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
 	// total, and cannot be chosen or removed.
 	Compulsory *bool `json:"compulsory,omitempty"`
+	// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
+	ID string `json:"id,omitempty"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
 	// The name that guests see; unique within the property.
@@ -3025,6 +3168,8 @@ type FolioLine struct {
 	// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
 	// A `write_off` changes the balance, but no revenue or tax.
 	Kind FolioLineKind `json:"kind"`
+	// Of a gift voucher or a tip, which is no revenue.
+	Liability Liability `json:"liability,omitempty"`
 	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
 	// line.
 	MovedFrom *int32 `json:"moved_from,omitempty"`
@@ -3067,7 +3212,7 @@ type FolioLine struct {
 // A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
 // `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 type FolioLineCreate struct {
-	// With its tax, in minor units.
+	// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
 	Amount *int64 `json:"amount,omitempty"`
 	// The text on the folio and on receipts.
 	Description string `json:"description,omitempty"`
@@ -3403,14 +3548,20 @@ type HistoryEntry struct {
 	// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a
 	// timer did it.
 	By string `json:"by,omitempty"`
+	// The name that the property keeps for that user.
+	ByName string `json:"by_name,omitempty"`
+	// The total that the reservation would have had without that agreement.
+	ListTotal *Balance `json:"list_total,omitempty"`
 	// The email that staff has written.
 	SentMessage *ReservationMessage `json:"sent_message,omitempty"`
 	// The room, if it happened to one of several, or if a line was posted to one.
 	StayID string `json:"stay_id,omitempty"`
 	// The text of a note, the reason for an override, or the description of a line.
 	Text string `json:"text,omitempty"`
+	// The total that staff has agreed.
+	Total *Balance `json:"total,omitempty"`
 	// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-	// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
+	// `restrictions_overridden`, `price_agreed`, `line_posted`, `line_moved` and `line_split`.
 	What string `json:"what"`
 }
 
@@ -3841,8 +3992,9 @@ type InvoiceAddress struct {
 
 // An invoice to issue.
 type InvoiceCreate struct {
-	// The company or person that it is addressed to.
-	Buyer Buyer `json:"buyer"`
+	// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
+	// erasure.
+	Buyer *Buyer `json:"buyer,omitempty"`
 	// The language of the document, a tag of BCP 47; by default the guest's.
 	Language string `json:"language,omitempty"`
 	// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
@@ -3985,6 +4137,8 @@ type JournalEntry struct {
 	Preview *bool `json:"preview,omitempty"`
 	// The reservation that it comes from.
 	ReservationID string `json:"reservation_id,omitempty"`
+	// The sale without a booking that it comes from.
+	SaleNumber *int32 `json:"sale_number,omitempty"`
 }
 
 // One page of a list.
@@ -4015,10 +4169,8 @@ type JournalPosting struct {
 	AccountNumber string `json:"account_number,omitempty"`
 	// In minor units. Debits are positive, and credits negative.
 	Amount int64 `json:"amount"`
-	// With the accounts `companies` and `agents`.
+	// With the account `companies`, which includes portals and agents.
 	CompanyID string `json:"company_id,omitempty"`
-	// With the account `portals`: the name of the portal.
-	Portal string `json:"portal,omitempty"`
 	// The rate of a tax. For revenue and deposits, that of their VAT.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
@@ -4052,12 +4204,10 @@ type LedgerBalance struct {
 	Accounts []JournalPosting `json:"accounts"`
 	// Positive if it is owed to the property. A deposit is negative.
 	Balance Balance `json:"balance"`
-	// In the ledgers `companies` and `agents`.
+	// In the ledger `companies`, which includes portals and agents.
 	CompanyID string `json:"company_id,omitempty"`
 	// The present name of that company.
 	CompanyName string `json:"company_name,omitempty"`
-	// In the ledger `portals`: the name of the portal.
-	Portal string `json:"portal,omitempty"`
 	// In the ledgers `deposits` and `guests`.
 	ReservationID string `json:"reservation_id,omitempty"`
 }
@@ -4072,6 +4222,14 @@ type LedgerBalancePage struct {
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
 }
+
+// Money that the hotel takes, and owes to somebody else.
+type Liability string
+
+const (
+	LiabilityVouchers Liability = "vouchers"
+	LiabilityTips     Liability = "tips"
+)
 
 // A group without a majority.
 type LostGroup struct {
@@ -4114,6 +4272,16 @@ const (
 	MealPlanAllInclusive MealPlan = "all_inclusive"
 )
 
+// The account of a method's money: a `clearing` account of its own, the `cash` book, or the liability for gift
+// vouchers (`voucher`).
+type MethodKind string
+
+const (
+	MethodKindClearing MethodKind = "clearing"
+	MethodKindCash     MethodKind = "cash"
+	MethodKindVoucher  MethodKind = "voucher"
+)
+
 // An amount of money.
 type Money struct {
 	// The amount in minor units of the currency: `12900` for 129.00 EUR, `129` for 129 JPY.
@@ -4140,6 +4308,19 @@ type NamedCancellationRule struct {
 	// The terms.
 	Cancellation CancellationRule `json:"cancellation"`
 	// Unique within the property. Guests do not see it.
+	Name string `json:"name"`
+}
+
+// A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+type NamedMethod struct {
+	// Whether staff can choose it.
+	Active *bool `json:"active,omitempty"`
+	// Its code in payments, and part of the name of its account in the journal: a small letter, then also digits and
+	// `_`. Send it again with a new name. Absent: one that is made of the name.
+	ID string `json:"id,omitempty"`
+	// The account of its money.
+	Kind MethodKind `json:"kind,omitempty"`
+	// The name at the desk, and on receipts and invoices. Scripts other than the Latin one allow fewer characters.
 	Name string `json:"name"`
 }
 
@@ -4196,6 +4377,9 @@ const (
 	NightAuditTaskKindDispute           NightAuditTaskKind = "dispute"
 	NightAuditTaskKindOutdatedInvoice   NightAuditTaskKind = "outdated_invoice"
 	NightAuditTaskKindUnexplainedRefund NightAuditTaskKind = "unexplained_refund"
+	NightAuditTaskKindPortalAmount      NightAuditTaskKind = "portal_amount"
+	NightAuditTaskKindVirtualCard       NightAuditTaskKind = "virtual_card"
+	NightAuditTaskKindMissingInvoice    NightAuditTaskKind = "missing_invoice"
 )
 
 // A price of a rate plan.
@@ -4570,6 +4754,7 @@ const (
 	OriginalRecordKindReservation  OriginalRecordKind = "reservation"
 	OriginalRecordKindAccountEntry OriginalRecordKind = "account_entry"
 	OriginalRecordKindCashEntry    OriginalRecordKind = "cash_entry"
+	OriginalRecordKindSale         OriginalRecordKind = "sale"
 )
 
 // One page of a list.
@@ -4750,8 +4935,9 @@ type Payment struct {
 	ID string `json:"id"`
 	// The invoice that it was recorded for.
 	InvoiceID string `json:"invoice_id,omitempty"`
-	// How it is paid.
-	Method PaymentMethodCode `json:"method"`
+	// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
+	// property's `payment_methods`.
+	Method string `json:"method"`
 	// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
 	// erasure.
 	MethodName string `json:"method_name,omitempty"`
@@ -4843,16 +5029,6 @@ type PaymentLinkCreate struct {
 	Amount *Money `json:"amount,omitempty"`
 }
 
-// How a payment is made: by `card` through the bank, or to the hotel directly.
-type PaymentMethodCode string
-
-const (
-	PaymentMethodCodeCard         PaymentMethodCode = "card"
-	PaymentMethodCodeCash         PaymentMethodCode = "cash"
-	PaymentMethodCodeCardTerminal PaymentMethodCode = "card_terminal"
-	PaymentMethodCodeBankTransfer PaymentMethodCode = "bank_transfer"
-)
-
 // The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
 type PaymentMode string
 
@@ -4933,7 +5109,7 @@ const (
 type PaymentVoid struct {
 	// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and
 	// value date then takes this one's place, and gets a receipt of its own.
-	PaymentMethod PaymentMethodCode `json:"payment_method,omitempty"`
+	PaymentMethod string `json:"payment_method,omitempty"`
 	// The reason, for staff.
 	Reason string `json:"reason"`
 }
@@ -5292,6 +5468,9 @@ type PromotionUpdate struct {
 
 // A property.
 type Property struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead.
+	AbsorbsTaxChanges bool `json:"absorbs_tax_changes"`
 	// The numbers of the journal's accounts, and the details for DATEV.
 	Accounting Accounting `json:"accounting"`
 	// Whether the hotel can be booked.
@@ -5309,6 +5488,9 @@ type Property struct {
 	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
 	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
 	CashPayments CashPayments `json:"cash_payments"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded.
+	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on.
 	CheckInTime string `json:"check_in_time"`
@@ -5347,6 +5529,9 @@ type Property struct {
 	MailTexts []MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none.
+	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
 	// The payment terms that rate plans can choose by name.
 	PaymentTerms []NamedPaymentRule `json:"payment_terms"`
 	// The phone number for guests, with country code.
@@ -5369,6 +5554,8 @@ type Property struct {
 	Seasons []Season `json:"seasons"`
 	// 0 (none) to 5.
 	Stars int32 `json:"stars"`
+	// Only in the response to a change with `dry_run`.
+	TaxChange *TaxChangePreview `json:"tax_change,omitempty"`
 	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
 	// tax of an extra is added if the list lacks it.
 	Taxes []TaxRule `json:"taxes"`
@@ -5400,6 +5587,9 @@ type PropertyCalendarUpdate struct {
 
 // A property, with the members of an import line.
 type PropertyCreate struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead. An import that lacks it keeps the stored value.
+	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
 	// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
 	// value.
 	Accounting *Accounting `json:"accounting,omitempty"`
@@ -5420,6 +5610,9 @@ type PropertyCreate struct {
 	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register. An
 	// import that lacks it keeps the stored value.
 	CashPayments CashPayments `json:"cash_payments,omitempty"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded. An import that lacks it keeps the stored value.
+	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on. An import that lacks it keeps the stored value.
 	CheckInTime string `json:"check_in_time,omitempty"`
@@ -5460,6 +5653,9 @@ type PropertyCreate struct {
 	MailTexts []MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none. An import that lacks it keeps the stored value.
+	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
 	// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
 	PaymentTerms []NamedPaymentRule `json:"payment_terms,omitempty"`
 	// The phone number for guests, with country code. An import that lacks it keeps the stored value.
@@ -5861,6 +6057,9 @@ type PropertyRoomTypeUpdate struct {
 
 // Changes. Absent members are unchanged.
 type PropertyUpdate struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead.
+	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
 	// The numbers of the journal's accounts, and the details for DATEV.
 	Accounting *Nullable[Accounting] `json:"accounting,omitempty"`
 	// Whether the hotel can be booked.
@@ -5878,6 +6077,9 @@ type PropertyUpdate struct {
 	CardIncidentalsMax *Nullable[int64] `json:"card_incidentals_max,omitempty"`
 	// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
 	CashPayments *CashPayments `json:"cash_payments,omitempty"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded.
+	CashStepAmount *Nullable[int64] `json:"cash_step_amount,omitempty"`
 	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
 	// recorded from it on.
 	CheckInTime *string `json:"check_in_time,omitempty"`
@@ -5912,6 +6114,9 @@ type PropertyUpdate struct {
 	MailTexts *[]MailTexts `json:"mail_texts,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none.
+	PaymentMethods *[]NamedMethod `json:"payment_methods,omitempty"`
 	// The payment terms that rate plans can choose by name.
 	PaymentTerms *[]NamedPaymentRule `json:"payment_terms,omitempty"`
 	// The phone number for guests, with country code.
@@ -6195,7 +6400,7 @@ type Refund struct {
 	// How staff paid the guest, because the bank could not.
 	SettledOtherwise string `json:"settled_otherwise,omitempty"`
 	// The `method` with which it was settled.
-	SettledWith PaymentMethodCode `json:"settled_with,omitempty"`
+	SettledWith string `json:"settled_with,omitempty"`
 	// The status of a refund.
 	Status RefundStatus `json:"status"`
 	// Whether it failed and is not owed any more, because the payer's credit is used up.
@@ -6214,7 +6419,7 @@ type RefundCreate struct {
 	Lines []int64 `json:"lines,omitempty"`
 	// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
 	// payment's own method.
-	PaymentMethod PaymentMethodCode `json:"payment_method,omitempty"`
+	PaymentMethod string `json:"payment_method,omitempty"`
 	// The reason, which the guest reads.
 	Reason string `json:"reason,omitempty"`
 }
@@ -6233,7 +6438,7 @@ type RefundExplain struct {
 type RefundSettle struct {
 	// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
 	// else `bank_transfer`.
-	Method PaymentMethodCode `json:"method,omitempty"`
+	Method string `json:"method,omitempty"`
 	// For example `Bank transfer of 24 November`.
 	Note string `json:"note"`
 }
@@ -6721,7 +6926,7 @@ type ReservationCancel struct {
 // How to change a stay.
 type ReservationChange struct {
 	// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
-	// the difference. Tourist taxes follow the new stay.
+	// the difference. Tourist taxes follow the new stay. It needs `refunds:write`.
 	KeepPrice *bool `json:"keep_price,omitempty"`
 	// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
 	Offer string `json:"offer"`
@@ -7371,6 +7576,99 @@ type RoomingListResult struct {
 	ReservationIds []string `json:"reservation_ids"`
 }
 
+// A sale without a booking. It was charged and paid in one step.
+type Sale struct {
+	// The user or client that has made it.
+	By string `json:"by"`
+	// When it was made.
+	CreatedAt time.Time `json:"created_at"`
+	// The business date.
+	Date string `json:"date"`
+	// The items that were sold.
+	Lines []SaleLine `json:"lines"`
+	// The code of its payment method.
+	Method string `json:"method"`
+	// From 1, without gaps.
+	Number int32 `json:"number"`
+	// The money that was taken. It differs from `total` if cash was rounded.
+	Paid Money `json:"paid"`
+	// Present once it is reversed.
+	Reversal *SaleReversal `json:"reversal,omitempty"`
+	// The taxes in its lines, by rate.
+	Taxes []FolioTax `json:"taxes"`
+	// Whether the server's bank was one for tests.
+	Test bool `json:"test"`
+	// The sum of its lines.
+	Total Money `json:"total"`
+}
+
+// A sale without a booking, with its payment.
+type SaleCreate struct {
+	// The items that are sold.
+	Lines []SaleLineCreate `json:"lines"`
+	// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+	Method string `json:"method"`
+}
+
+// A line of a sale.
+type SaleLine struct {
+	// The price of all of them with their tax, in minor units.
+	Amount int64 `json:"amount"`
+	// The text on the receipt.
+	Description string `json:"description"`
+	// The article or extra, if it is from the price list.
+	ExtraID string `json:"extra_id,omitempty"`
+	// Of a gift voucher or a tip, which is no revenue.
+	Liability Liability `json:"liability,omitempty"`
+	// How many.
+	Quantity int32 `json:"quantity"`
+	// The taxes in `amount`.
+	Taxes []FolioTax `json:"taxes"`
+}
+
+// An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
+type SaleLineCreate struct {
+	// The text on the receipt. An erasure keeps it, so it must not name a guest.
+	Description string `json:"description,omitempty"`
+	// One of the property's articles or extras, at its present price and with its tax.
+	ExtraID string `json:"extra_id,omitempty"`
+	// How many; 1 by default.
+	Quantity *int32 `json:"quantity,omitempty"`
+	// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+	TaxPercent *float64 `json:"tax_percent,omitempty"`
+	// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+	UnitAmount *int64 `json:"unit_amount,omitempty"`
+}
+
+// One page of a list.
+type SalePage struct {
+	// The items of this page.
+	Items []Sale `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The reversal of a sale and its payment.
+type SaleReversal struct {
+	// The user or client that has made it.
+	By string `json:"by"`
+	// When it was made.
+	CreatedAt time.Time `json:"created_at"`
+	// The business date.
+	Date string `json:"date"`
+	// The text that staff has given.
+	Reason string `json:"reason"`
+}
+
+// Why a sale is reversed.
+type SaleReverse struct {
+	// An erasure keeps it, so it must not name a guest.
+	Reason string `json:"reason"`
+}
+
 // A charge of the saved card.
 type SavedCardCharge struct {
 	// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
@@ -7591,13 +7889,15 @@ type Staff struct {
 	Invitations []Invitation `json:"invitations"`
 	// By name, without administrators and the staff of all properties
 	Members []StaffMember `json:"members"`
+	// The names of the authors of postings, also of those who have left
+	Names []StaffName `json:"names"`
 }
 
 // A member of staff.
 type StaffMember struct {
 	// The email address
 	Email string `json:"email"`
-	// The user's name
+	// The name that the property keeps
 	Name string `json:"name"`
 	// The role of a member of staff at a property.
 	Role StaffRole `json:"role"`
@@ -7611,6 +7911,20 @@ type StaffMember struct {
 type StaffMemberUpdate struct {
 	// The role of a member of staff at a property.
 	Role StaffRole `json:"role"`
+}
+
+// The name that a property keeps for a colleague.
+type StaffName struct {
+	// The name
+	Name string `json:"name"`
+	// The user, as in the member `by` of postings
+	UserID string `json:"user_id"`
+}
+
+// The new name of a colleague.
+type StaffNameCreate struct {
+	// The name
+	Name string `json:"name"`
 }
 
 // The role of a member of staff at a property.
@@ -7851,6 +8165,36 @@ const (
 	TaxBaseCompound TaxBase = "compound"
 )
 
+// The progress of the latest change of a property's taxes.
+type TaxChange struct {
+	// The number of reservations that have got other taxes.
+	ChangedCount int32 `json:"changed_count"`
+	// The number of reservations that are still to be checked; 0 when the change is complete.
+	RemainingCount int32 `json:"remaining_count"`
+}
+
+// The reservations that would get other taxes.
+type TaxChangePreview struct {
+	// Their number.
+	Count int32 `json:"count"`
+	// The change in the sum of their charges.
+	Difference Balance `json:"difference"`
+	// The first 50 to arrive. Empty without the scope `reservations:read`.
+	Reservations []TaxChangeReservation `json:"reservations"`
+	// The change in the taxes that these charges contain.
+	TaxDifference Balance `json:"tax_difference"`
+}
+
+// A reservation that would get other taxes.
+type TaxChangeReservation struct {
+	// The day of arrival.
+	CheckIn string `json:"check_in"`
+	// The change in its charges.
+	Difference Balance `json:"difference"`
+	// Its id.
+	ReservationID string `json:"reservation_id"`
+}
+
 // The kind of a tax.
 type TaxKind string
 
@@ -7881,9 +8225,10 @@ type TaxRule struct {
 	Name string `json:"name"`
 	// Percent, with at most four decimals.
 	Percent float64 `json:"percent"`
-	// The first night for which it is due.
+	// The first night or day for which it is due.
 	ValidFrom string `json:"valid_from,omitempty"`
-	// The last night for which it is due.
+	// The last night or day for which it is due. Extras and articles then have the tax of the same name that begins
+	// on the next day.
 	ValidUntil string `json:"valid_until,omitempty"`
 }
 
@@ -7988,8 +8333,12 @@ type TouristTax struct {
 	ID string `json:"id,omitempty"`
 	// The tax is due for this number of nights of a stay at most.
 	MaxNights *int32 `json:"max_nights,omitempty"`
-	// The name, as shown to guests.
+	// The name, as shown to guests. Taxes of the same name must be for different nights.
 	Name string `json:"name"`
+	// The first night for which it is due.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last night for which it is due.
+	ValidUntil string `json:"valid_until,omitempty"`
 }
 
 // When a tax is paid.

@@ -60,6 +60,54 @@ pub struct ActiveRules {
     pub service: String,
 }
 
+/// A posting by which staff has lowered a price, taken something back or paid money out.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Adjustment {
+    /// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+    #[serde(rename = "amount")]
+    pub amount: models::Balance,
+    /// The user or client that has posted it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// The name that the property keeps for that user.
+    #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
+    pub by_name: Option<String>,
+    /// The company whose account has it.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The business date of the posting.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// A `refund` goes to a guest or a company, a `payout` is an expense in the cash book, and a `tip_payout` goes to
+    /// staff. A waiver is a `discount`. `moved_credit` goes to another booking, and taking it back is a `reversal`.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// For an agreed price: the total that the reservation would have had without it.
+    #[serde(rename = "list_total", skip_serializing_if = "Option::is_none")]
+    pub list_total: Option<models::Balance>,
+    /// The reason that staff has given.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// Its reservation.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AdjustmentPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Adjustment>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
 /// The availability, rates and restrictions of a property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ari {
@@ -116,9 +164,14 @@ pub struct Article {
     /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// Its id, by which it is posted to a folio like an extra. It changes with the name.
+    /// Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+    /// stored item with the same name, or else a new one.
     #[serde(rename = "id")]
     pub id: String,
+    /// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+    /// can be posted with any amount.
+    #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
+    pub liability: Option<models::Liability>,
     /// The name on bills; unique among the property's articles and extras.
     #[serde(rename = "name")]
     pub name: String,
@@ -133,6 +186,14 @@ pub struct ArticleCreate {
     /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+    /// stored item with the same name, or else a new one.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+    /// can be posted with any amount.
+    #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
+    pub liability: Option<models::Liability>,
     /// The name on bills; unique among the property's articles and extras.
     #[serde(rename = "name")]
     pub name: String,
@@ -972,6 +1033,9 @@ pub struct CashDayPerson {
     /// The user or client, if that is known.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The name that the property keeps for that user.
+    #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
+    pub by_name: Option<String>,
     /// The differences of counts, in minor units; negative if cash was short.
     #[serde(rename = "difference_amount")]
     pub difference_amount: i64,
@@ -1001,6 +1065,9 @@ pub struct CashEntry {
     /// The user or client that has handled the cash, if that is known.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The name that the property keeps for that user.
+    #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
+    pub by_name: Option<String>,
     /// The company of a payment or a refund.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
@@ -1011,8 +1078,8 @@ pub struct CashEntry {
     #[serde(rename = "expected_amount", skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<i64>,
     /// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
-    /// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
-    /// company.
+    /// or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund`
+    /// follows that of a reservation, a company or a sale.
     #[serde(rename = "kind")]
     pub kind: models::CashEntryKind,
     /// From 1, without gaps.
@@ -1030,6 +1097,9 @@ pub struct CashEntry {
     /// The `number` of the entry that it reverses.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<i64>,
+    /// The sale of a payment.
+    #[serde(rename = "sale_number", skip_serializing_if = "Option::is_none")]
+    pub sale_number: Option<i32>,
 }
 
 /// An entry that staff makes.
@@ -1038,7 +1108,7 @@ pub struct CashEntryCreate {
     /// In the currency of the property. For a `count`, all cash in the drawer.
     #[serde(rename = "amount")]
     pub amount: models::Money,
-    /// `cash_in`, `cash_out`, `payout` or `count`.
+    /// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
     #[serde(rename = "kind")]
     pub kind: models::CashEntryKind,
     /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
@@ -1048,8 +1118,8 @@ pub struct CashEntryCreate {
 
 crate::values::open_enum! {
     /// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
-    /// or the bank, and a `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a
-    /// company.
+    /// or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund`
+    /// follows that of a reservation, a company or a sale.
     CashEntryKind {
         CashIn = "cash_in",
         CashOut = "cash_out",
@@ -1058,6 +1128,7 @@ crate::values::open_enum! {
         Reversal = "reversal",
         Payment = "payment",
         Refund = "refund",
+        TipPayout = "tip_payout",
     }
 }
 
@@ -1719,11 +1790,15 @@ pub struct ChannelRateMapping {
 /// A reservation as a portal has it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelReservation {
-    /// The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
-    /// the portal has received, as far as the rate plan's policy allows.
+    /// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
+    /// the rate plan's policy has one.
     #[serde(rename = "cancellation_fee", skip_serializing_if = "Option::is_none")]
     pub cancellation_fee: Option<models::Money>,
-    /// The portal's commission, for reports.
+    /// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest
+    /// pays the rest.
+    #[serde(rename = "collected", skip_serializing_if = "Option::is_none")]
+    pub collected: Option<models::Money>,
+    /// The portal's commission. It is credited to the portal's account.
     #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
     pub commission: Option<models::Money>,
     /// The guest. No mail is sent.
@@ -2587,6 +2662,10 @@ pub struct Company {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
+    /// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+    /// 10001.
+    #[serde(rename = "debtor_number", skip_serializing_if = "Option::is_none")]
+    pub debtor_number: Option<i32>,
     /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -2646,6 +2725,12 @@ pub struct CompanyAccount {
     /// The sum of all charges that are on no invoice, also of nights to come.
     #[serde(rename = "uninvoiced_total")]
     pub uninvoiced_total: models::Balance,
+    /// The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+    #[serde(rename = "unsettled_reservations")]
+    pub unsettled_reservations: Vec<models::CompanyReservationItem>,
+    /// The collected amounts less the commission of all such reservations, also of stays to come.
+    #[serde(rename = "unsettled_total")]
+    pub unsettled_total: models::Balance,
 }
 
 /// The part of a payment or a write-off that settles another entry.
@@ -2707,6 +2792,10 @@ pub struct CompanyCreate {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
+    /// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+    /// 10001.
+    #[serde(rename = "debtor_number", skip_serializing_if = "Option::is_none")]
+    pub debtor_number: Option<i32>,
     /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -2777,7 +2866,7 @@ pub struct CompanyEntry {
     pub kind: models::CompanyEntryKind,
     /// How a payment was made.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<models::PaymentMethodCode>,
+    pub method: Option<String>,
     /// Counts the entries of the account, from 1.
     #[serde(rename = "number")]
     pub number: i64,
@@ -2790,6 +2879,9 @@ pub struct CompanyEntry {
     /// The text of a transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The reservations of a settlement.
+    #[serde(rename = "reservations", skip_serializing_if = "Option::is_none")]
+    pub reservations: Option<Vec<models::CompanyReservationItem>>,
     /// The day on which the money moved, if one was entered.
     #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
     pub value_date: Option<String>,
@@ -2800,7 +2892,7 @@ pub struct CompanyEntry {
 
 crate::values::open_enum! {
     /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
-    /// a `refund_reversal` a refund, and a `write_off_reversal` a write-off.
+    /// a `refund_reversal` a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
     CompanyEntryKind {
         Invoice = "invoice",
         CreditNote = "credit_note",
@@ -2810,6 +2902,8 @@ crate::values::open_enum! {
         RefundReversal = "refund_reversal",
         WriteOff = "write_off",
         WriteOffReversal = "write_off_reversal",
+        Settlement = "settlement",
+        SettlementReversal = "settlement_reversal",
     }
 }
 
@@ -2833,11 +2927,13 @@ pub struct CompanyInvoiceCreate {
 }
 
 crate::values::open_enum! {
-    /// The kind of a company. It is a label: all kinds have the same terms.
+    /// The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first
+    /// booking.
     CompanyKind {
         Company = "company",
         Agent = "agent",
         TourOperator = "tour_operator",
+        Portal = "portal",
     }
 }
 
@@ -2874,9 +2970,9 @@ pub struct CompanyPaymentCreate {
     /// first.
     #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
     pub invoice_ids: Option<Vec<String>>,
-    /// By default `bank_transfer`; not `card`.
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<models::PaymentMethodCode>,
+    pub method: Option<String>,
     /// Records a refund instead: the property has paid this much of the company's credit back to it.
     #[serde(rename = "pay_out", skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
@@ -2884,6 +2980,26 @@ pub struct CompanyPaymentCreate {
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The day on which the money moved, today at the latest. The entry is posted today all the same.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
+}
+
+/// A portal's payout, a payment net of commission, or commission that the property has paid.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPayoutCreate {
+    /// In the currency of the property.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<String>,
+    /// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+    #[serde(rename = "pay_out", skip_serializing_if = "Option::is_none")]
+    pub pay_out: Option<bool>,
+    /// The text of the transfer.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The day on which the money moved, today at the latest.
     #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
     pub value_date: Option<String>,
 }
@@ -2910,6 +3026,31 @@ pub struct CompanyReceivables {
     /// Its name.
     #[serde(rename = "name")]
     pub name: String,
+}
+
+/// The amounts between the property and a portal or an agent for one reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyReservationItem {
+    /// The amount that the portal collects. It is negative if that has fallen since a settlement.
+    #[serde(rename = "collected")]
+    pub collected: models::Balance,
+    /// The commission that the property owes.
+    #[serde(rename = "commission")]
+    pub commission: models::Balance,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+}
+
+/// The reservations to settle with a portal or an agent.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanySettlementCreate {
+    /// The money that has moved for them, if any.
+    #[serde(rename = "payout", skip_serializing_if = "Option::is_none")]
+    pub payout: Option<models::CompanyPayoutCreate>,
+    /// Some of the account's `unsettled_reservations`.
+    #[serde(rename = "reservation_ids")]
+    pub reservation_ids: Vec<String>,
 }
 
 /// The entries of an account in a period.
@@ -2954,6 +3095,10 @@ pub struct CompanyUpdate {
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
+    /// Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+    /// 10001.
+    #[serde(rename = "debtor_number", skip_serializing_if = "Option::is_none")]
+    pub debtor_number: Option<Option<i32>>,
     /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<Option<String>>,
@@ -3041,6 +3186,17 @@ pub struct ContactDetails {
     /// The postcode.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
+}
+
+/// Credit that moves to another reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CreditMove {
+    /// In the payment's currency. By default the payer's credit, as far as the payment reaches.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
+    /// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
 }
 
 /// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
@@ -3154,7 +3310,8 @@ crate::values::open_enum! {
 /// A reservation that staff makes for a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskReservationCreate {
-    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs
+    /// `refunds:write`.
     #[serde(rename = "agreed_price", skip_serializing_if = "Option::is_none")]
     pub agreed_price: Option<models::Money>,
     /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
@@ -3468,7 +3625,7 @@ pub struct EventObject {
     /// Whether a hotel can be booked, or a company can get new reservations.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// The amount of a payment or refund.
+    /// The amount of a payment, a refund or a sale.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
     /// The balance of a reservation or a folio.
@@ -3537,8 +3694,8 @@ pub struct EventObject {
     /// The hotel.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and
-    /// `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates`
+    /// and `feed`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// The invoice that a payment was recorded for.
@@ -3551,7 +3708,7 @@ pub struct EventObject {
     #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
     pub issued_on: Option<String>,
     /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
-    /// `refund_reversal`, `write_off` or `write_off_reversal`.
+    /// `refund_reversal`, `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// The new lines of a folio, in the currency of its `balance`.
@@ -3562,7 +3719,7 @@ pub struct EventObject {
     pub merged_into_id: Option<String>,
     /// How a payment is made.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<models::PaymentMethodCode>,
+    pub method: Option<String>,
     /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
     #[serde(rename = "missing_since", skip_serializing_if = "Option::is_none")]
     pub missing_since: Option<String>,
@@ -3573,8 +3730,8 @@ pub struct EventObject {
     #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
     /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `business_day`, `webhook_endpoint` or
-    /// `feed`.
+    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `sale`, `business_day`,
+    /// `webhook_endpoint` or `feed`.
     #[serde(rename = "object")]
     pub object: String,
     /// The part of an invoice that is still to be paid.
@@ -3619,6 +3776,9 @@ pub struct EventObject {
     /// The number of rooms of a reservation.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
+    /// The number of a `sale`.
+    #[serde(rename = "sale_number", skip_serializing_if = "Option::is_none")]
+    pub sale_number: Option<i32>,
     /// The status of a reservation, stay, block, payment or refund.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
@@ -3746,6 +3906,10 @@ pub struct ExportedAccount {
     /// The address that is to replace it
     #[serde(rename = "pending_email", skip_serializing_if = "Option::is_none")]
     pub pending_email: Option<String>,
+    /// The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are
+    /// kept
+    #[serde(rename = "staff_names")]
+    pub staff_names: Vec<String>,
     /// Whether two-step verification is on
     #[serde(rename = "two_step")]
     pub two_step: bool,
@@ -3801,8 +3965,8 @@ pub struct ExportedPayment {
     #[serde(rename = "created_at")]
     pub created_at: String,
     /// The guest's address at the time
-    #[serde(rename = "email")]
-    pub email: String,
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
     /// `pay_…`
     #[serde(rename = "id")]
     pub id: String,
@@ -3811,7 +3975,7 @@ pub struct ExportedPayment {
     pub invoice_id: Option<String>,
     /// How it was paid
     #[serde(rename = "method")]
-    pub method: models::PaymentMethodCode,
+    pub method: String,
     /// The masked card, or the method at the hotel
     #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
     pub method_name: Option<String>,
@@ -3961,6 +4125,31 @@ pub struct ExportedStay {
     pub room_type_name: String,
 }
 
+/// The right value of an amount from another system.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExternalAmountCorrect {
+    /// Its whole new value in minor units, and not the difference. It can be 0.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The amount to correct.
+    #[serde(rename = "kind")]
+    pub kind: models::ExternalAmountKind,
+}
+
+crate::values::open_enum! {
+    /// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
+    /// up, the amount that it has `collected`, its `commission`, the money that was `paid_before` in a former system,
+    /// or the part of that which the property has paid back.
+    ExternalAmountKind {
+        Collected = "collected",
+        Fee = "fee",
+        Commission = "commission",
+        PaidBefore = "paid_before",
+        PaidBackInCash = "paid_back_in_cash",
+        PaidBackByTransfer = "paid_back_by_transfer",
+    }
+}
+
 /// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
 /// cleaning.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -3972,7 +4161,7 @@ pub struct Extra {
     /// total, and cannot be chosen or removed.
     #[serde(rename = "compulsory")]
     pub compulsory: bool,
-    /// Its id. It changes with the name.
+    /// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
     #[serde(rename = "id")]
     pub id: String,
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
@@ -4014,6 +4203,9 @@ pub struct ExtraCreate {
     /// total, and cannot be chosen or removed.
     #[serde(rename = "compulsory", skip_serializing_if = "Option::is_none")]
     pub compulsory: Option<bool>,
+    /// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<i32>,
@@ -4272,6 +4464,9 @@ pub struct FolioLine {
     /// A `write_off` changes the balance, but no revenue or tax.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
+    /// Of a gift voucher or a tip, which is no revenue.
+    #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
+    pub liability: Option<models::Liability>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
     /// line.
     #[serde(rename = "moved_from", skip_serializing_if = "Option::is_none")]
@@ -4332,7 +4527,7 @@ pub struct FolioLine {
 /// `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineCreate {
-    /// With its tax, in minor units.
+    /// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<i64>,
     /// The text on the folio and on receipts.
@@ -4511,6 +4706,20 @@ pub struct FolioTax {
     /// The amount on which `percent` is due, in minor units.
     #[serde(rename = "taxable_amount", skip_serializing_if = "Option::is_none")]
     pub taxable_amount: Option<i64>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetAdjustmentsCsvParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// Only those of this user or client
+    #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
 }
 
 /// Query parameters.
@@ -4958,6 +5167,12 @@ pub struct HistoryEntry {
     /// timer did it.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The name that the property keeps for that user.
+    #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
+    pub by_name: Option<String>,
+    /// The total that the reservation would have had without that agreement.
+    #[serde(rename = "list_total", skip_serializing_if = "Option::is_none")]
+    pub list_total: Option<models::Balance>,
     /// The email that staff has written.
     #[serde(rename = "sent_message", skip_serializing_if = "Option::is_none")]
     pub sent_message: Option<models::ReservationMessage>,
@@ -4967,8 +5182,11 @@ pub struct HistoryEntry {
     /// The text of a note, the reason for an override, or the description of a line.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
+    /// The total that staff has agreed.
+    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
+    pub total: Option<models::Balance>,
     /// The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    /// `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
+    /// `restrictions_overridden`, `price_agreed`, `line_posted`, `line_moved` and `line_split`.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -5578,9 +5796,10 @@ pub struct InvoiceAddress {
 /// An invoice to issue.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceCreate {
-    /// The company or person that it is addressed to.
-    #[serde(rename = "buyer")]
-    pub buyer: models::Buyer,
+    /// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
+    /// erasure.
+    #[serde(rename = "buyer", skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<models::Buyer>,
     /// The language of the document, a tag of BCP 47; by default the guest's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
@@ -5778,6 +5997,9 @@ pub struct JournalEntry {
     /// The reservation that it comes from.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// The sale without a booking that it comes from.
+    #[serde(rename = "sale_number", skip_serializing_if = "Option::is_none")]
+    pub sale_number: Option<i32>,
 }
 
 /// One page of a list.
@@ -5816,12 +6038,9 @@ pub struct JournalPosting {
     /// In minor units. Debits are positive, and credits negative.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// With the accounts `companies` and `agents`.
+    /// With the account `companies`, which includes portals and agents.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
-    /// With the account `portals`: the name of the portal.
-    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
-    pub portal: Option<String>,
     /// The rate of a tax. For revenue and deposits, that of their VAT.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
@@ -5865,15 +6084,12 @@ pub struct LedgerBalance {
     /// Positive if it is owed to the property. A deposit is negative.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
-    /// In the ledgers `companies` and `agents`.
+    /// In the ledger `companies`, which includes portals and agents.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
     /// The present name of that company.
     #[serde(rename = "company_name", skip_serializing_if = "Option::is_none")]
     pub company_name: Option<String>,
-    /// In the ledger `portals`: the name of the portal.
-    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
-    pub portal: Option<String>,
     /// In the ledgers `deposits` and `guests`.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
@@ -5892,6 +6108,34 @@ pub struct LedgerBalancePage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// Money that the hotel takes, and owes to somebody else.
+    Liability {
+        Vouchers = "vouchers",
+        Tips = "tips",
+    }
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListAdjustmentsParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// Only those of this user or client
+    #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -6781,6 +7025,17 @@ pub struct ListRoomsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListSalesParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListSecurityEntriesParams {
     /// Only entries of this kind
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
@@ -6859,6 +7114,17 @@ pub struct ListTemplatesParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListTestClocksParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListUninvoicedReservationsParams {
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -6958,6 +7224,16 @@ crate::values::open_enum! {
     }
 }
 
+crate::values::open_enum! {
+    /// The account of a method's money: a `clearing` account of its own, the `cash` book, or the liability for gift
+    /// vouchers (`voucher`).
+    MethodKind {
+        Clearing = "clearing",
+        Cash = "cash",
+        Voucher = "voucher",
+    }
+}
+
 /// An amount of money.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Money {
@@ -6989,6 +7265,24 @@ pub struct NamedCancellationRule {
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
     /// Unique within the property. Guests do not see it.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+/// A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NamedMethod {
+    /// Whether staff can choose it.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Its code in payments, and part of the name of its account in the journal: a small letter, then also digits and
+    /// `_`. Send it again with a new name. Absent: one that is made of the name.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// The account of its money.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::MethodKind>,
+    /// The name at the desk, and on receipts and invoices. Scripts other than the Latin one allow fewer characters.
     #[serde(rename = "name")]
     pub name: String,
 }
@@ -7060,6 +7354,9 @@ crate::values::open_enum! {
         Dispute = "dispute",
         OutdatedInvoice = "outdated_invoice",
         UnexplainedRefund = "unexplained_refund",
+        PortalAmount = "portal_amount",
+        VirtualCard = "virtual_card",
+        MissingInvoice = "missing_invoice",
     }
 }
 
@@ -7574,6 +7871,7 @@ crate::values::open_enum! {
         Reservation = "reservation",
         AccountEntry = "account_entry",
         CashEntry = "cash_entry",
+        Sale = "sale",
     }
 }
 
@@ -7816,9 +8114,10 @@ pub struct Payment {
     /// The invoice that it was recorded for.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
-    /// How it is paid.
+    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
+    /// property's `payment_methods`.
     #[serde(rename = "method")]
-    pub method: models::PaymentMethodCode,
+    pub method: String,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
     /// erasure.
     #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
@@ -7937,16 +8236,6 @@ pub struct PaymentLinkCreate {
 }
 
 crate::values::open_enum! {
-    /// How a payment is made: by `card` through the bank, or to the hotel directly.
-    PaymentMethodCode {
-        Card = "card",
-        Cash = "cash",
-        CardTerminal = "card_terminal",
-        BankTransfer = "bank_transfer",
-    }
-}
-
-crate::values::open_enum! {
     /// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
     PaymentMode {
         Sandbox = "sandbox",
@@ -8043,7 +8332,7 @@ pub struct PaymentVoid {
     /// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and
     /// value date then takes this one's place, and gets a receipt of its own.
     #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
-    pub payment_method: Option<models::PaymentMethodCode>,
+    pub payment_method: Option<String>,
     /// The reason, for staff.
     #[serde(rename = "reason")]
     pub reason: String,
@@ -8503,6 +8792,10 @@ pub struct PromotionUpdate {
 /// A property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Property {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead.
+    #[serde(rename = "absorbs_tax_changes")]
+    pub absorbs_tax_changes: bool,
     /// The numbers of the journal's accounts, and the details for DATEV.
     #[serde(rename = "accounting")]
     pub accounting: models::Accounting,
@@ -8528,6 +8821,10 @@ pub struct Property {
     /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     #[serde(rename = "cash_payments")]
     pub cash_payments: models::CashPayments,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<i64>,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on.
     #[serde(rename = "check_in_time")]
@@ -8584,6 +8881,10 @@ pub struct Property {
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
     /// The payment terms that rate plans can choose by name.
     #[serde(rename = "payment_terms")]
     pub payment_terms: Vec<models::NamedPaymentRule>,
@@ -8617,6 +8918,9 @@ pub struct Property {
     /// 0 (none) to 5.
     #[serde(rename = "stars")]
     pub stars: i32,
+    /// Only in the response to a change with `dry_run`.
+    #[serde(rename = "tax_change", skip_serializing_if = "Option::is_none")]
+    pub tax_change: Option<models::TaxChangePreview>,
     /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
     /// tax of an extra is added if the list lacks it.
     #[serde(rename = "taxes")]
@@ -8660,6 +8964,10 @@ pub struct PropertyCalendarUpdate {
 /// A property, with the members of an import line.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyCreate {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead. An import that lacks it keeps the stored value.
+    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
+    pub absorbs_tax_changes: Option<bool>,
     /// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
     /// value.
     #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
@@ -8688,6 +8996,10 @@ pub struct PropertyCreate {
     /// import that lacks it keeps the stored value.
     #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
     pub cash_payments: Option<models::CashPayments>,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded. An import that lacks it keeps the stored value.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<i64>,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on. An import that lacks it keeps the stored value.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
@@ -8745,6 +9057,10 @@ pub struct PropertyCreate {
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
     /// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
     #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
     pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
@@ -9308,6 +9624,10 @@ pub struct PropertyRoomTypeUpdate {
 /// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyUpdate {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead.
+    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
+    pub absorbs_tax_changes: Option<bool>,
     /// The numbers of the journal's accounts, and the details for DATEV.
     #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
     pub accounting: Option<Option<models::Accounting>>,
@@ -9333,6 +9653,10 @@ pub struct PropertyUpdate {
     /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
     pub cash_payments: Option<models::CashPayments>,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<Option<i64>>,
     /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
     /// recorded from it on.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
@@ -9383,6 +9707,10 @@ pub struct PropertyUpdate {
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
     /// The payment terms that rate plans can choose by name.
     #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
     pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
@@ -9791,7 +10119,7 @@ pub struct Refund {
     pub settled_otherwise: Option<String>,
     /// The `method` with which it was settled.
     #[serde(rename = "settled_with", skip_serializing_if = "Option::is_none")]
-    pub settled_with: Option<models::PaymentMethodCode>,
+    pub settled_with: Option<String>,
     /// The status of a refund.
     #[serde(rename = "status")]
     pub status: models::RefundStatus,
@@ -9817,7 +10145,7 @@ pub struct RefundCreate {
     /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
     /// payment's own method.
     #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
-    pub payment_method: Option<models::PaymentMethodCode>,
+    pub payment_method: Option<String>,
     /// The reason, which the guest reads.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -9843,7 +10171,7 @@ pub struct RefundSettle {
     /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
     /// else `bank_transfer`.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<models::PaymentMethodCode>,
+    pub method: Option<String>,
     /// For example `Bank transfer of 24 November`.
     #[serde(rename = "note")]
     pub note: String,
@@ -10524,7 +10852,7 @@ pub struct ReservationCancel {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationChange {
     /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
-    /// the difference. Tourist taxes follow the new stay.
+    /// the difference. Tourist taxes follow the new stay. It needs `refunds:write`.
     #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
     pub keep_price: Option<bool>,
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
@@ -11415,6 +11743,138 @@ pub struct RoomingListResult {
     pub reservation_ids: Vec<String>,
 }
 
+/// A sale without a booking. It was charged and paid in one step.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Sale {
+    /// The user or client that has made it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// When it was made.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The items that were sold.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::SaleLine>,
+    /// The code of its payment method.
+    #[serde(rename = "method")]
+    pub method: String,
+    /// From 1, without gaps.
+    #[serde(rename = "number")]
+    pub number: i32,
+    /// The money that was taken. It differs from `total` if cash was rounded.
+    #[serde(rename = "paid")]
+    pub paid: models::Money,
+    /// Present once it is reversed.
+    #[serde(rename = "reversal", skip_serializing_if = "Option::is_none")]
+    pub reversal: Option<models::SaleReversal>,
+    /// The taxes in its lines, by rate.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::FolioTax>,
+    /// Whether the server's bank was one for tests.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The sum of its lines.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+}
+
+/// A sale without a booking, with its payment.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleCreate {
+    /// The items that are sold.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::SaleLineCreate>,
+    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+    #[serde(rename = "method")]
+    pub method: String,
+}
+
+/// A line of a sale.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleLine {
+    /// The price of all of them with their tax, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The text on the receipt.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// The article or extra, if it is from the price list.
+    #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
+    pub extra_id: Option<String>,
+    /// Of a gift voucher or a tip, which is no revenue.
+    #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
+    pub liability: Option<models::Liability>,
+    /// How many.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+    /// The taxes in `amount`.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::FolioTax>,
+}
+
+/// An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleLineCreate {
+    /// The text on the receipt. An erasure keeps it, so it must not name a guest.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// One of the property's articles or extras, at its present price and with its tax.
+    #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
+    pub extra_id: Option<String>,
+    /// How many; 1 by default.
+    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
+    pub quantity: Option<i32>,
+    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
+    pub tax_percent: Option<f64>,
+    /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+    #[serde(rename = "unit_amount", skip_serializing_if = "Option::is_none")]
+    pub unit_amount: Option<i64>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SalePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Sale>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The reversal of a sale and its payment.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleReversal {
+    /// The user or client that has made it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// When it was made.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The text that staff has given.
+    #[serde(rename = "reason")]
+    pub reason: String,
+}
+
+/// Why a sale is reversed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleReverse {
+    /// An erasure keeps it, so it must not name a guest.
+    #[serde(rename = "reason")]
+    pub reason: String,
+}
+
 /// A charge of the saved card.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SavedCardCharge {
@@ -11723,6 +12183,9 @@ pub struct Staff {
     /// By name, without administrators and the staff of all properties
     #[serde(rename = "members")]
     pub members: Vec<models::StaffMember>,
+    /// The names of the authors of postings, also of those who have left
+    #[serde(rename = "names")]
+    pub names: Vec<models::StaffName>,
 }
 
 /// A member of staff.
@@ -11731,7 +12194,7 @@ pub struct StaffMember {
     /// The email address
     #[serde(rename = "email")]
     pub email: String,
-    /// The user's name
+    /// The name that the property keeps
     #[serde(rename = "name")]
     pub name: String,
     /// The role of a member of staff at a property.
@@ -11751,6 +12214,25 @@ pub struct StaffMemberUpdate {
     /// The role of a member of staff at a property.
     #[serde(rename = "role")]
     pub role: models::StaffRole,
+}
+
+/// The name that a property keeps for a colleague.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StaffName {
+    /// The name
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The user, as in the member `by` of postings
+    #[serde(rename = "user_id")]
+    pub user_id: String,
+}
+
+/// The new name of a colleague.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StaffNameCreate {
+    /// The name
+    #[serde(rename = "name")]
+    pub name: String,
 }
 
 crate::values::open_enum! {
@@ -12074,6 +12556,48 @@ crate::values::open_enum! {
     }
 }
 
+/// The progress of the latest change of a property's taxes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TaxChange {
+    /// The number of reservations that have got other taxes.
+    #[serde(rename = "changed_count")]
+    pub changed_count: i32,
+    /// The number of reservations that are still to be checked; 0 when the change is complete.
+    #[serde(rename = "remaining_count")]
+    pub remaining_count: i32,
+}
+
+/// The reservations that would get other taxes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TaxChangePreview {
+    /// Their number.
+    #[serde(rename = "count")]
+    pub count: i32,
+    /// The change in the sum of their charges.
+    #[serde(rename = "difference")]
+    pub difference: models::Balance,
+    /// The first 50 to arrive. Empty without the scope `reservations:read`.
+    #[serde(rename = "reservations")]
+    pub reservations: Vec<models::TaxChangeReservation>,
+    /// The change in the taxes that these charges contain.
+    #[serde(rename = "tax_difference")]
+    pub tax_difference: models::Balance,
+}
+
+/// A reservation that would get other taxes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TaxChangeReservation {
+    /// The day of arrival.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The change in its charges.
+    #[serde(rename = "difference")]
+    pub difference: models::Balance,
+    /// Its id.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+}
+
 crate::values::open_enum! {
     /// The kind of a tax.
     TaxKind {
@@ -12112,10 +12636,11 @@ pub struct TaxRule {
     /// Percent, with at most four decimals.
     #[serde(rename = "percent")]
     pub percent: f64,
-    /// The first night for which it is due.
+    /// The first night or day for which it is due.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
-    /// The last night for which it is due.
+    /// The last night or day for which it is due. Extras and articles then have the tax of the same name that begins
+    /// on the next day.
     #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<String>,
 }
@@ -12261,9 +12786,15 @@ pub struct TouristTax {
     /// The tax is due for this number of nights of a stay at most.
     #[serde(rename = "max_nights", skip_serializing_if = "Option::is_none")]
     pub max_nights: Option<i32>,
-    /// The name, as shown to guests.
+    /// The name, as shown to guests. Taxes of the same name must be for different nights.
     #[serde(rename = "name")]
     pub name: String,
+    /// The first night for which it is due.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last night for which it is due.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -12355,6 +12886,15 @@ pub struct UnpaidDeposit {
     /// The reference for the transfer: the booking number.
     #[serde(rename = "reference")]
     pub reference: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UpdatePropertyParams {
+    /// If true, nothing changes: the response shows the property as it would be, and the reservations that would get
+    /// other taxes
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// An account.

@@ -1030,9 +1030,10 @@ impl Payments<'_> {
     ///
     /// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
     ///
-    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or
-    /// `bank_transfer`: any amount, also after a cancellation. It confirms a held reservation, and an excess is
-    /// credit.
+    /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`,
+    /// `bank_transfer` or the id of one of the property's `payment_methods`: any amount, also after a cancellation.
+    /// It confirms a held reservation, and an excess is credit. Cash that settles the balance to the property's
+    /// `cash_step_amount` has its difference written off.
     ///
     /// Scope: `payments:write` or `billing:write` or `hotel:manage`.
     pub fn create(&self, body: &PaymentCreate) -> Request<models::Payment> {
@@ -1147,6 +1148,20 @@ impl Payments<'_> {
         )
     }
 
+    /// Move credit to another reservation.
+    ///
+    /// For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method
+    /// `moved_credit`, or neither is done. The bank is not involved, even for a card payment. Only staff refunds the
+    /// new payment, and voiding it takes the move back. It is `failed` with `credit_changed` if a payment of the same
+    /// payer was refunded at the same time.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn move_credit(&self, payment_id: &str, body: &CreditMove) -> Request<models::Payment> {
+        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/move-credit", &[&payment_id], json)
+            .keyed()
+            .body(body)
+    }
+
     /// Retry a refund that failed.
     ///
     /// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
@@ -1191,10 +1206,10 @@ impl Payments<'_> {
 
     /// Void a payment.
     ///
-    /// For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
-    /// `cash`, `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again,
-    /// the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
-    /// is.
+    /// For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund,
+    /// with its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt
+    /// is made. Moved credit returns to the booking that it came from. A payment that is voided already is returned
+    /// as it is; giving it another method is refused.
     ///
     /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn void_payment(&self, payment_id: &str, body: &PaymentVoid) -> Request<models::Payment> {
@@ -1284,6 +1299,10 @@ impl Properties<'_> {
     /// its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
     /// method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
     /// `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+    ///
+    /// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no
+    /// free room, and the calendar's restrictions do not apply. It can be cancelled for at least seven days, unless
+    /// it is checked in or out.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn book_for_guest(
@@ -1425,6 +1444,31 @@ impl Properties<'_> {
             self.0,
             Method::POST,
             "/v1/properties/{hotel_id}/companies/{company_id}/payments",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Settle reservations with a portal or an agent.
+    ///
+    /// Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It
+    /// is offset against the account's other open items, and then against the `payout`. A difference stays open until
+    /// it is paid or written off. `reverseCompanyPayment` takes the entry back. If a reservation changes later, the
+    /// difference is unsettled again.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_company_settlement(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        body: &CompanySettlementCreate,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/settlements",
             &[&hotel_id, &company_id],
             json,
         )
@@ -1592,6 +1636,19 @@ impl Properties<'_> {
         body: &PropertyRoomTypeCreate,
     ) -> Request<models::PropertyRoomType> {
         Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/room-types", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Record a sale without a booking.
+    ///
+    /// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's
+    /// `cash_step_amount`, and goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second
+    /// sale.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_sale(&self, hotel_id: &str, body: &SaleCreate) -> Request<models::Sale> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/sales", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -1860,6 +1917,20 @@ impl Properties<'_> {
     /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
     pub fn get(&self, hotel_id: &str) -> Request<models::Property> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}", &[&hotel_id], json)
+    }
+
+    /// Get the adjustments by staff as a table.
+    ///
+    /// One CSV file with all items of `listAdjustments`.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn get_adjustments_csv(
+        &self,
+        hotel_id: &str,
+        params: &models::GetAdjustmentsCsvParams,
+    ) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/adjustments.csv", &[&hotel_id], bytes)
+            .query(params)
     }
 
     /// Get availability, rates and restrictions for a channel.
@@ -2148,7 +2219,8 @@ impl Properties<'_> {
     /// Get the night audit.
     ///
     /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
-    /// guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+    /// guests who have neither arrived nor left, stays without a room, unpaid amounts, missing invoices and
+    /// overbooked nights.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -2315,6 +2387,21 @@ impl Properties<'_> {
         )
     }
 
+    /// Get a sale without a booking.
+    ///
+    /// With its lines and taxes, from which a till can print a receipt.
+    ///
+    /// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+    pub fn get_sale(&self, hotel_id: &str, sale_number: i32) -> Request<models::Sale> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/sales/{sale_number}",
+            &[&hotel_id, &sale_number],
+            json,
+        )
+    }
+
     /// Get the staff of a property.
     ///
     /// For managers of the property and administrators.
@@ -2336,8 +2423,9 @@ impl Properties<'_> {
     /// Get the sums of a period.
     ///
     /// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
-    /// last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
-    /// on the business date of its posting. With `Accept: text/csv` it is the one table that `table` names.
+    /// last year. A night counts on its date. Any other line of a folio counts on the business date of its posting.
+    /// When a closed night changes, its rooms, guests and room revenue are corrected, and its other revenue and taxes
+    /// count on the day of the change. With `Accept: text/csv` it is the one table that `table` names.
     ///
     /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_summary_report(
@@ -2364,9 +2452,20 @@ impl Properties<'_> {
             .query(params)
     }
 
+    /// Get the progress of a change of taxes.
+    ///
+    /// After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes
+    /// has its usual events.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+    pub fn get_tax_change(&self, hotel_id: &str) -> Request<models::TaxChange> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/tax-change", &[&hotel_id], json)
+    }
+
     /// Get the trial balance.
     ///
-    /// The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+    /// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances
+    /// of `deposits` are the prepayments by their rate of VAT.
     ///
     /// Scope: `books:read` or `hotel:manage`.
     pub fn get_trial_balance(
@@ -2502,6 +2601,33 @@ impl Properties<'_> {
     /// Returns the items of all pages. Pages are read when they are needed.
     pub fn list_all(&self, params: &models::ListPropertiesParams) -> Pages<models::Property> {
         Pages::new(Request::new(self.0, Method::GET, "/v1/properties", &[], json).query(params))
+    }
+
+    /// List the adjustments by staff.
+    ///
+    /// Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors,
+    /// by date, for at most 732 days.
+    ///
+    /// Scope: `books:read` or `hotel:manage`.
+    pub fn list_adjustments(
+        &self,
+        hotel_id: &str,
+        params: &models::ListAdjustmentsParams,
+    ) -> Request<models::AdjustmentPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/adjustments", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_adjustments_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListAdjustmentsParams,
+    ) -> Pages<models::Adjustment> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/adjustments", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the arrivals of a date.
@@ -3408,6 +3534,23 @@ impl Properties<'_> {
         )
     }
 
+    /// List the sales without a booking.
+    ///
+    /// The latest first, including those that were reversed.
+    ///
+    /// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+    pub fn list_sales(&self, hotel_id: &str, params: &models::ListSalesParams) -> Request<models::SalePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/sales", &[&hotel_id], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_sales_all(&self, hotel_id: &str, params: &models::ListSalesParams) -> Pages<models::Sale> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/sales", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
     /// List stays by status and room.
     ///
     /// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
@@ -3433,6 +3576,48 @@ impl Properties<'_> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/stays", &[&hotel_id], json)
                 .query(params),
+        )
+    }
+
+    /// List reservations without an invoice.
+    ///
+    /// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones,
+    /// those that ended before the property was moved to this server, and those of erased guests. The oldest come
+    /// first. Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty while
+    /// invoices are turned off.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_uninvoiced_reservations(
+        &self,
+        hotel_id: &str,
+        params: &models::ListUninvoicedReservationsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/uninvoiced-reservations",
+            &[&hotel_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_uninvoiced_reservations_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListUninvoicedReservationsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/uninvoiced-reservations",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
         )
     }
 
@@ -3666,6 +3851,29 @@ impl Properties<'_> {
         .body(body)
     }
 
+    /// Reverse a sale without a booking.
+    ///
+    /// Takes back all its lines and its payment on the present business day. Staff returns any money by hand.
+    /// Repeating it changes nothing.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn reverse_sale(
+        &self,
+        hotel_id: &str,
+        sale_number: i32,
+        body: &SaleReverse,
+    ) -> Request<models::Sale> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/sales/{sale_number}/reverse",
+            &[&hotel_id, &sale_number],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Take back an invitation.
     ///
     /// Without effect if there is none.
@@ -3747,6 +3955,24 @@ impl Properties<'_> {
         .body(body)
     }
 
+    /// Set the name of a colleague.
+    ///
+    /// All postings of this user at the property show it. It begins as the name of the account, does not follow
+    /// changes of the account, and is kept for as long as invoices are. The user can be one of another server, whose
+    /// postings were imported. A name that a colleague has gets a number, as in `Ada King(2)`.
+    ///
+    /// Scope: `staff:write`.
+    pub fn set_staff_name(&self, hotel_id: &str, user_id: &str, body: &StaffNameCreate) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/properties/{hotel_id}/staff/{user_id}/name",
+            &[&hotel_id, &user_id],
+            nothing,
+        )
+        .body(body)
+    }
+
     /// Set a hotel's Stripe account.
     ///
     /// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
@@ -3781,11 +4007,20 @@ impl Properties<'_> {
 
     /// Change a property.
     ///
-    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
+    /// taxes also apply to the open nights and extras of existing reservations, within about a minute: see
+    /// `getTaxChange`.
     ///
     /// Scope: `hotel:write` or `hotel:manage`.
-    pub fn update(&self, hotel_id: &str, body: &PropertyUpdate) -> Request<models::Property> {
-        Request::new(self.0, Method::PATCH, "/v1/properties/{hotel_id}", &[&hotel_id], json).body(body)
+    pub fn update(
+        &self,
+        hotel_id: &str,
+        body: &PropertyUpdate,
+        params: &models::UpdatePropertyParams,
+    ) -> Request<models::Property> {
+        Request::new(self.0, Method::PATCH, "/v1/properties/{hotel_id}", &[&hotel_id], json)
+            .query(params)
+            .body(body)
     }
 
     /// Change a block.
@@ -3850,7 +4085,7 @@ impl Properties<'_> {
 
     /// Change an extra.
     ///
-    /// With another name it gets another id. Reservations keep the price that they have booked.
+    /// It keeps its id under another name. Reservations keep the price that they have booked.
     ///
     /// Scope: `hotel:write` or `hotel:manage`.
     pub fn update_extra(&self, hotel_id: &str, extra_id: &str, body: &ExtraUpdate) -> Request<models::Extra> {
@@ -4276,6 +4511,31 @@ impl Reservations<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/confirm",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Correct an amount of a portal or a former system.
+    ///
+    /// Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be
+    /// paid back. A `fee` or a `collected` amount closes the task `portal_amount`, and stands until the portal states
+    /// another. No card is charged or refunded. A reservation without such an amount gets 409. For the money of a
+    /// former system, people need a recent sign-in. Repeating it changes nothing. `If-Match` and `ETag` have the
+    /// version of the reservation.
+    ///
+    /// Scope: `refunds:write` or `hotel:manage`.
+    pub fn correct_external_amount(
+        &self,
+        reservation_id: &str,
+        body: &ExternalAmountCorrect,
+    ) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/correct-external-amount",
             &[&reservation_id],
             json,
         )
@@ -4936,9 +5196,9 @@ impl Reservations<'_> {
 
     /// Undo a check-out.
     ///
-    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early
-    /// departure released are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing
-    /// changes.
+    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was
+    /// no check-in. Nights that an early departure released are taken again if they are free; otherwise 409
+    /// `sold-out` with the `night`, and nothing changes.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn undo_check_out(&self, reservation_id: &str) -> Request<models::Reservation> {

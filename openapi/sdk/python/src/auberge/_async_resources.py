@@ -1197,8 +1197,9 @@ class AsyncPayments(_Resource):
 
         A confirmed reservation can have any number of payments, each by card up to the amount that is due.
 
-        Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
-        amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
+        Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
+        id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+        is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
 
         Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
@@ -1286,6 +1287,33 @@ class AsyncPayments(_Resource):
             Call(
                 "POST",
                 path("/v1/payments/{}/decide-dispute", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Payment)
+
+    async def move_credit(
+        self,
+        payment_id: str,
+        body: models.CreditMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
+        """Move credit to another reservation.
+
+        For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method `moved_credit`, or
+        neither is done. The bank is not involved, even for a card payment. Only staff refunds the new payment, and voiding it takes the
+        move back. It is `failed` with `credit_changed` if a payment of the same payer was refunded at the same time.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/move-credit", payment_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -1389,9 +1417,9 @@ class AsyncPayments(_Resource):
     ) -> models.Payment:
         """Void a payment.
 
-        For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method `cash`,
-        `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again, the receipt is marked void,
-        and no refund receipt is made. A payment that is voided already is returned as it is.
+        For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
+        its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt is made. Moved credit
+        returns to the booking that it came from. A payment that is voided already is returned as it is; giving it another method is refused.
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
@@ -1500,18 +1528,58 @@ class AsyncProperties(_Resource):
         return response.model(models.Property)
 
     async def update(
-        self, hotel_id: str, body: models.PropertyUpdate, *, if_match: str | None = None
+        self, hotel_id: str, body: models.PropertyUpdate, *, dry_run: bool | None = None, if_match: str | None = None
     ) -> models.Property:
         """Change a property.
 
-        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
+        open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
 
         Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
         """
         response = await self._transport.send(
-            Call("PATCH", path("/v1/properties/{}", hotel_id), body=body, if_match=if_match)
+            Call("PATCH", path("/v1/properties/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match)
         )
         return response.model(models.Property)
+
+    def list_adjustments(
+        self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.AdjustmentPage, models.Adjustment]:
+        """List the adjustments by staff.
+
+        Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `by`: Only those of this user or client
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/properties/{}/adjustments", hotel_id),
+            query={"from": from_, "to": to, "by": by, "limit": limit},
+        )
+        return AsyncPages(self._transport, call, models.AdjustmentPage)
+
+    async def get_adjustments_csv(self, hotel_id: str, *, from_: date, to: date, by: str | None = None) -> str:
+        """Get the adjustments by staff as a table.
+
+        One CSV file with all items of `listAdjustments`.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `by`: Only those of this user or client
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by})
+        )
+        return response.text
 
     async def get_ari(self, hotel_id: str, *, from_: date, to: date) -> models.Ari:
         """Get availability, rates and restrictions for a channel.
@@ -2230,6 +2298,32 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.CompanyEntry)
 
+    async def create_company_settlement(
+        self,
+        hotel_id: str,
+        company_id: str,
+        body: models.CompanySettlementCreate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
+        """Settle reservations with a portal or an agent.
+
+        Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
+        the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
+        `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/settlements", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
     async def get_company_statement(
         self, hotel_id: str, company_id: str, *, from_: date, to: date
     ) -> models.CompanyStatement:
@@ -2464,7 +2558,7 @@ class AsyncProperties(_Resource):
     ) -> models.Extra:
         """Change an extra.
 
-        With another name it gets another id. Reservations keep the price that they have booked.
+        It keeps its id under another name. Reservations keep the price that they have booked.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
@@ -2874,7 +2968,7 @@ class AsyncProperties(_Resource):
         """Get the night audit.
 
         A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
-        arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+        arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
@@ -3128,7 +3222,8 @@ class AsyncProperties(_Resource):
         """Get the sums of a period.
 
         Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
-        counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+        counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
+        rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
         With `Accept: text/csv` it is the one table that `table` names.
 
         Scope: `reports:read` or `books:read` or `hotel:manage`.
@@ -3216,6 +3311,9 @@ class AsyncProperties(_Resource):
         For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
         unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
         reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+
+        Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
+        calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
 
         Scope: `desk:write` or `hotel:manage`.
         """
@@ -3635,6 +3733,68 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.Room)
 
+    def list_sales(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.SalePage, models.Sale]:
+        """List the sales without a booking.
+
+        The latest first, including those that were reversed.
+
+        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/sales", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.SalePage)
+
+    async def create_sale(
+        self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None
+    ) -> models.Sale:
+        """Record a sale without a booking.
+
+        It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
+        goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/sales", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Sale)
+
+    async def get_sale(self, hotel_id: str, sale_number: int) -> models.Sale:
+        """Get a sale without a booking.
+
+        With its lines and taxes, from which a till can print a receipt.
+
+        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/sales/{}", hotel_id, sale_number)))
+        return response.model(models.Sale)
+
+    async def reverse_sale(
+        self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None
+    ) -> models.Sale:
+        """Reverse a sale without a booking.
+
+        Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
+        nothing.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/sales/{}/reverse", hotel_id, sale_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Sale)
+
     async def get_staff(self, hotel_id: str) -> models.Staff:
         """Get the staff of a property.
 
@@ -3662,6 +3822,17 @@ class AsyncProperties(_Resource):
         Scope: `staff:write`.
         """
         await self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", hotel_id, user_id), body=body))
+
+    async def set_staff_name(self, hotel_id: str, user_id: str, body: models.StaffNameCreate) -> None:
+        """Set the name of a colleague.
+
+        All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
+        and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
+        A name that a colleague has gets a number, as in `Ada King(2)`.
+
+        Scope: `staff:write`.
+        """
+        await self._transport.send(Call("PUT", path("/v1/properties/{}/staff/{}/name", hotel_id, user_id), body=body))
 
     def list_stays(
         self,
@@ -3739,10 +3910,21 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.TapeChart)
 
+    async def get_tax_change(self, hotel_id: str) -> models.TaxChange:
+        """Get the progress of a change of taxes.
+
+        After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/tax-change", hotel_id)))
+        return response.model(models.TaxChange)
+
     async def get_trial_balance(self, hotel_id: str, *, date: date | None = None) -> models.TrialBalance:
         """Get the trial balance.
 
-        The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+        Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
+        are the prepayments by their rate of VAT.
 
         Scope: `books:read` or `hotel:manage`.
 
@@ -3752,6 +3934,22 @@ class AsyncProperties(_Resource):
             Call("GET", path("/v1/properties/{}/trial-balance", hotel_id), query={"date": date})
         )
         return response.model(models.TrialBalance)
+
+    def list_uninvoiced_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List reservations without an invoice.
+
+        Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
+        before the property was moved to this server, and those of erased guests. The oldest come first. Call `createInvoice` for each
+        payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/uninvoiced-reservations", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ReservationPage)
 
 
 class AsyncReservations(_Resource):
@@ -4010,7 +4208,7 @@ class AsyncReservations(_Resource):
     async def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a check-out.
 
-        Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
+        Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
         again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
 
         Scope: `desk:write` or `hotel:manage`.
@@ -4125,6 +4323,34 @@ class AsyncReservations(_Resource):
             Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key})
         )
         return response.content
+
+    async def correct_external_amount(
+        self,
+        reservation_id: str,
+        body: models.ExternalAmountCorrect,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Correct an amount of a portal or a former system.
+
+        Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
+        or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
+        refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
+        Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/correct-external-amount", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
 
     async def explain_refund(
         self,

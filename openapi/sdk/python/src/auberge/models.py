@@ -606,6 +606,10 @@ class CashDayPerson(Model):
     """
     The user or client, if that is known.
     """
+    by_name: str | None = None
+    """
+    The name that the property keeps for that user.
+    """
     difference_amount: int
     """
     The differences of counts, in minor units; negative if cash was short.
@@ -1181,6 +1185,22 @@ class CompanyPaymentAllocate(Model):
     """
 
 
+class CompanyReservationItem(Model):
+    """
+    The amounts between the property and a portal or an agent for one reservation.
+
+    - `collected`: The amount that the portal collects. It is negative if that has fallen since a settlement.
+    - `commission`: The commission that the property owes.
+    """
+
+    collected: Balance
+    commission: Balance
+    reservation_id: str
+    """
+    The reservation.
+    """
+
+
 class CompanyUpdate(Model):
     """
     Changes. Absent members are unchanged.
@@ -1213,13 +1233,17 @@ class CompanyUpdate(Model):
     """
     ISO 3166-1 alpha-2.
     """
+    debtor_number: int | None = None
+    """
+    Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+    """
     email: str | None = None
     """
     The address of its accounts department. Its invoices and credit notes are mailed to it.
     """
-    kind: Literal["company", "agent", "tour_operator"] | str | None = None
+    kind: Literal["company", "agent", "tour_operator", "portal"] | str | None = None
     """
-    The kind of a company. It is a label: all kinds have the same terms.
+    The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first booking.
     """
     language: str | None = None
     """
@@ -1511,6 +1535,10 @@ class ExportedAccount(Model):
     pending_email: str | None = None
     """
     The address that is to replace it
+    """
+    staff_names: list[str]
+    """
+    The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are kept
     """
     two_step: bool
     """
@@ -2317,11 +2345,7 @@ class JournalPosting(Model):
     """
     company_id: str | None = None
     """
-    With the accounts `companies` and `agents`.
-    """
-    portal: str | None = None
-    """
-    With the account `portals`: the name of the portal.
+    With the account `companies`, which includes portals and agents.
     """
     tax_percent: float | None = None
     """
@@ -2370,15 +2394,11 @@ class LedgerBalance(Model):
     balance: Balance
     company_id: str | None = None
     """
-    In the ledgers `companies` and `agents`.
+    In the ledger `companies`, which includes portals and agents.
     """
     company_name: str | None = None
     """
     The present name of that company.
-    """
-    portal: str | None = None
-    """
-    In the ledger `portals`: the name of the portal.
     """
     reservation_id: str | None = None
     """
@@ -2469,6 +2489,32 @@ class Money(Model):
     currency: str
     """
     The currency code (ISO 4217), such as `EUR`.
+    """
+
+
+class NamedMethod(Model):
+    """
+    A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+
+    - `kind`: The account of its money.
+    """
+
+    active: bool = True
+    """
+    Whether staff can choose it.
+    """
+    id: str = ""
+    """
+    Its code in payments, and part of the name of its account in the journal: a small letter, then also digits and `_`. Send it again with a
+    new name. Absent: one that is made of the name.
+    """
+    kind: Literal["clearing", "cash", "voucher"] | str | None = None
+    """
+    The account of a method's money: a `clearing` account of its own, the `cash` book, or the liability for gift vouchers (`voucher`).
+    """
+    name: str
+    """
+    The name at the desk, and on receipts and invoices. Scripts other than the Latin one allow fewer characters.
     """
 
 
@@ -2963,17 +3009,15 @@ class PaymentSettings(Model):
 class PaymentVoid(Model):
     """
     Why a payment is voided.
-
-    - `payment_method`: The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
-    takes this one's place, and gets a receipt of its own.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    payment_method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    payment_method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
+    takes this one's place, and gets a receipt of its own.
     """
     reason: str
     """
@@ -3530,7 +3574,6 @@ class RefundCreate(Model):
 
     - `amount`: The amount; by default all that is left.
     - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
-    - `payment_method`: How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
     """
 
     model_config = ConfigDict(
@@ -3546,9 +3589,9 @@ class RefundCreate(Model):
     The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
     that is left of them. Without them, it lowers the payer's nights first.
     """
-    payment_method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    payment_method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
     """
     reason: str | None = None
     """
@@ -3583,17 +3626,15 @@ class RefundExplain(Model):
 class RefundSettle(Model):
     """
     How a guest was paid in another way.
-
-    - `method`: The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
-    `bank_transfer`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+    `bank_transfer`.
     """
     note: str
     """
@@ -4009,7 +4050,7 @@ class ReservationChange(Model):
     keep_price: bool = False
     """
     Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
-    difference. Tourist taxes follow the new stay.
+    difference. Tourist taxes follow the new stay. It needs `refunds:write`.
     """
     offer: str
     """
@@ -4585,6 +4626,73 @@ class RoomingListResult(Model):
     """
 
 
+class SaleLineCreate(Model):
+    """
+    An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    description: str | None = None
+    """
+    The text on the receipt. An erasure keeps it, so it must not name a guest.
+    """
+    extra_id: str | None = None
+    """
+    One of the property's articles or extras, at its present price and with its tax.
+    """
+    quantity: int | None = None
+    """
+    How many; 1 by default.
+    """
+    tax_percent: float | None = None
+    """
+    The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    """
+    unit_amount: int | None = None
+    """
+    The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+    """
+
+
+class SaleReversal(Model):
+    """
+    The reversal of a sale and its payment.
+    """
+
+    by: str
+    """
+    The user or client that has made it.
+    """
+    created_at: datetime
+    """
+    When it was made.
+    """
+    date: date_aliased
+    """
+    The business date.
+    """
+    reason: str
+    """
+    The text that staff has given.
+    """
+
+
+class SaleReverse(Model):
+    """
+    Why a sale is reversed.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reason: str
+    """
+    An erasure keeps it, so it must not name a guest.
+    """
+
+
 class SavedCardCharge(Model):
     """
     A charge of the saved card.
@@ -4898,6 +5006,35 @@ class SettingChange(Model):
     """
 
 
+class StaffName(Model):
+    """
+    The name that a property keeps for a colleague.
+    """
+
+    name: str
+    """
+    The name
+    """
+    user_id: str
+    """
+    The user, as in the member `by` of postings
+    """
+
+
+class StaffNameCreate(Model):
+    """
+    The new name of a colleague.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    name: str
+    """
+    The name
+    """
+
+
 class StayCancel(Model):
     """
     How to cancel one room.
@@ -5128,6 +5265,39 @@ class TaxAtHotel(Model):
     """
 
 
+class TaxChange(Model):
+    """
+    The progress of the latest change of a property's taxes.
+    """
+
+    changed_count: int
+    """
+    The number of reservations that have got other taxes.
+    """
+    remaining_count: int
+    """
+    The number of reservations that are still to be checked; 0 when the change is complete.
+    """
+
+
+class TaxChangeReservation(Model):
+    """
+    A reservation that would get other taxes.
+
+    - `difference`: The change in its charges.
+    """
+
+    check_in: date_aliased
+    """
+    The day of arrival.
+    """
+    difference: Balance
+    reservation_id: str
+    """
+    Its id.
+    """
+
+
 class TaxRule(Model):
     """
     A tax or service charge that is a percentage of the price.
@@ -5168,11 +5338,11 @@ class TaxRule(Model):
     """
     valid_from: date_aliased | None = None
     """
-    The first night for which it is due.
+    The first night or day for which it is due.
     """
     valid_until: date_aliased | None = None
     """
-    The last night for which it is due.
+    The last night or day for which it is due. Extras and articles then have the tax of the same name that begins on the next day.
     """
 
 
@@ -5761,6 +5931,66 @@ class AccountingOrNull(Model):
     """
 
 
+class Adjustment(Model):
+    """
+    A posting by which staff has lowered a price, taken something back or paid money out.
+
+    - `amount`: For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+    - `list_total`: For an agreed price: the total that the reservation would have had without it.
+    """
+
+    amount: Balance
+    by: str
+    """
+    The user or client that has posted it.
+    """
+    by_name: str | None = None
+    """
+    The name that the property keeps for that user.
+    """
+    company_id: str | None = None
+    """
+    The company whose account has it.
+    """
+    date: date_aliased
+    """
+    The business date of the posting.
+    """
+    kind: str
+    """
+    A `refund` goes to a guest or a company, a `payout` is an expense in the cash book, and a `tip_payout` goes to staff. A waiver is
+    a `discount`. `moved_credit` goes to another booking, and taking it back is a `reversal`.
+    """
+    list_total: Balance | None = None
+    reason: str | None = None
+    """
+    The reason that staff has given.
+    """
+    reservation_id: str | None = None
+    """
+    Its reservation.
+    """
+
+
+class AdjustmentPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Adjustment]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class Backup(Model):
     """
     An encrypted archive of all groups at one point in time, on the disk of a node.
@@ -6288,6 +6518,10 @@ class CashEntry(Model):
     """
     The user or client that has handled the cash, if that is known.
     """
+    by_name: str | None = None
+    """
+    The name that the property keeps for that user.
+    """
     company_id: str | None = None
     """
     The company of a payment or a refund.
@@ -6300,10 +6534,10 @@ class CashEntry(Model):
     """
     For a `count`: the cash that the drawer should have had, in minor units.
     """
-    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund"] | str
+    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund", "tip_payout"] | str
     """
-    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
-    `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
+    `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
     """
     number: int
     """
@@ -6325,6 +6559,10 @@ class CashEntry(Model):
     """
     The `number` of the entry that it reverses.
     """
+    sale_number: int | None = None
+    """
+    The sale of a payment.
+    """
 
 
 class CashEntryCreate(Model):
@@ -6332,17 +6570,17 @@ class CashEntryCreate(Model):
     An entry that staff makes.
 
     - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
-    - `kind`: `cash_in`, `cash_out`, `payout` or `count`.
+    - `kind`: `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
     amount: Money
-    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund"] | str
+    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund", "tip_payout"] | str
     """
-    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
-    `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
+    `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
     """
     reason: str | None = None
     """
@@ -6992,6 +7230,10 @@ class Company(Model):
     """
     ISO 3166-1 alpha-2.
     """
+    debtor_number: int | None = None
+    """
+    Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+    """
     email: str | None = None
     """
     The address of its accounts department. Its invoices and credit notes are mailed to it.
@@ -7004,9 +7246,9 @@ class Company(Model):
     """
     `com_…`
     """
-    kind: Literal["company", "agent", "tour_operator"] | str
+    kind: Literal["company", "agent", "tour_operator", "portal"] | str
     """
-    The kind of a company. It is a label: all kinds have the same terms.
+    The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first booking.
     """
     language: str | None = None
     """
@@ -7127,13 +7369,17 @@ class CompanyCreate(Model):
     """
     ISO 3166-1 alpha-2.
     """
+    debtor_number: int | None = None
+    """
+    Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+    """
     email: str | None = None
     """
     The address of its accounts department. Its invoices and credit notes are mailed to it.
     """
-    kind: Literal["company", "agent", "tour_operator"] | str | None = None
+    kind: Literal["company", "agent", "tour_operator", "portal"] | str | None = None
     """
-    The kind of a company. It is a label: all kinds have the same terms.
+    The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first booking.
     """
     language: str | None = None
     """
@@ -7179,7 +7425,6 @@ class CompanyEntry(Model):
 
     - `amount`: Positive if it raises the company's debt.
     - `kind`: The kind of the entry.
-    - `method`: How a payment was made.
     - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     - `write_off_kind`: The expense of a write-off.
     """
@@ -7227,16 +7472,18 @@ class CompanyEntry(Model):
             "refund_reversal",
             "write_off",
             "write_off_reversal",
+            "settlement",
+            "settlement_reversal",
         ]
         | str
     )
     """
     The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
-    a refund, and a `write_off_reversal` a write-off.
+    a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
     """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    How a payment was made.
     """
     number: int
     """
@@ -7250,6 +7497,10 @@ class CompanyEntry(Model):
     reference: str | None = None
     """
     The text of a transfer.
+    """
+    reservations: list[CompanyReservationItem] | None = None
+    """
+    The reservations of a settlement.
     """
     value_date: date_aliased | None = None
     """
@@ -7285,7 +7536,6 @@ class CompanyPaymentCreate(Model):
     Money that a company has paid, or that it has got back.
 
     - `amount`: In the currency of the property.
-    - `method`: By default `bank_transfer`; not `card`.
     """
 
     model_config = ConfigDict(
@@ -7296,9 +7546,9 @@ class CompanyPaymentCreate(Model):
     """
     The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
     """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
     """
     pay_out: bool = False
     """
@@ -7311,6 +7561,35 @@ class CompanyPaymentCreate(Model):
     value_date: date_aliased | None = None
     """
     The day on which the money moved, today at the latest. The entry is posted today all the same.
+    """
+
+
+class CompanyPayoutCreate(Model):
+    """
+    A portal's payout, a payment net of commission, or commission that the property has paid.
+
+    - `amount`: In the currency of the property.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money
+    method: str | None = None
+    """
+    `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+    """
+    pay_out: bool = False
+    """
+    The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+    """
+    reference: str | None = None
+    """
+    The text of the transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, today at the latest.
     """
 
 
@@ -7329,6 +7608,23 @@ class CompanyReceivables(Model):
     name: str
     """
     Its name.
+    """
+
+
+class CompanySettlementCreate(Model):
+    """
+    The reservations to settle with a portal or an agent.
+
+    - `payout`: The money that has moved for them, if any.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    payout: CompanyPayoutCreate | None = None
+    reservation_ids: list[str]
+    """
+    Some of the account's `unsettled_reservations`.
     """
 
 
@@ -7382,6 +7678,23 @@ class CompanyWriteOffCreate(Model):
     """
 
 
+class CreditMove(Model):
+    """
+    Credit that moves to another reservation.
+
+    - `amount`: In the payment's currency. By default the payer's credit, as far as the payment reaches.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money | None = None
+    reservation_id: str
+    """
+    The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+    """
+
+
 class CreditNote(Model):
     """
     A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
@@ -7431,7 +7744,7 @@ class DeskReservationCreate(Model):
     """
     A reservation that staff makes for a guest.
 
-    - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
     - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
     ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
     `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
@@ -7659,8 +7972,6 @@ class EventNight(Model):
 class ExportedPayment(Model):
     """
     A payment in an export.
-
-    - `method`: How it was paid
     """
 
     amount: Money | None = None
@@ -7672,7 +7983,7 @@ class ExportedPayment(Model):
     """
     When it was started
     """
-    email: str
+    email: str | None = None
     """
     The guest's address at the time
     """
@@ -7684,9 +7995,9 @@ class ExportedPayment(Model):
     """
     The invoice that it was recorded for
     """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str
+    method: str
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    How it was paid
     """
     method_name: str | None = None
     """
@@ -7711,6 +8022,27 @@ class ExportedPayment(Model):
     reservation_id: str
     """
     `rsv_…`
+    """
+
+
+class ExternalAmountCorrect(Model):
+    """
+    The right value of an amount from another system.
+
+    - `kind`: The amount to correct.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    Its whole new value in minor units, and not the difference. It can be 0.
+    """
+    kind: Literal["collected", "fee", "commission", "paid_before", "paid_back_in_cash", "paid_back_by_transfer"] | str
+    """
+    An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
+    `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
     """
 
 
@@ -8349,6 +8681,10 @@ class JournalEntry(Model):
     """
     The reservation that it comes from.
     """
+    sale_number: int | None = None
+    """
+    The sale without a booking that it comes from.
+    """
 
 
 class JournalEntryPage(Model):
@@ -8418,6 +8754,9 @@ class NightAuditTask(Model):
             "dispute",
             "outdated_invoice",
             "unexplained_refund",
+            "portal_amount",
+            "virtual_card",
+            "missing_invoice",
         ]
         | str
     )
@@ -8683,7 +9022,7 @@ class OriginalRecord(Model):
     A record of a property, in the form that an import takes over.
     """
 
-    kind: Literal["books", "company", "guest", "block", "reservation", "account_entry", "cash_entry"] | str
+    kind: Literal["books", "company", "guest", "block", "reservation", "account_entry", "cash_entry", "sale"] | str
     """
     The kind of a record in an export. A `reservation` can be an open option.
     """
@@ -9132,8 +9471,6 @@ class RecordCharge(Model):
 class Refund(Model):
     """
     A refund.
-
-    - `settled_with`: The `method` with which it was settled.
     """
 
     amount: Money
@@ -9165,9 +9502,9 @@ class Refund(Model):
     """
     How staff paid the guest, because the bank could not.
     """
-    settled_with: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    settled_with: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    The `method` with which it was settled.
     """
     status: Literal["pending", "succeeded", "failed"] | str
     """
@@ -9806,6 +10143,57 @@ class RoomTypeCalendarUpdate(Model):
     """
 
 
+class SaleCreate(Model):
+    """
+    A sale without a booking, with its payment.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    lines: list[SaleLineCreate]
+    """
+    The items that are sold.
+    """
+    method: str
+    """
+    `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+    """
+
+
+class SaleLine(Model):
+    """
+    A line of a sale.
+
+    - `liability`: Of a gift voucher or a tip, which is no revenue.
+    """
+
+    amount: int
+    """
+    The price of all of them with their tax, in minor units.
+    """
+    description: str
+    """
+    The text on the receipt.
+    """
+    extra_id: str | None = None
+    """
+    The article or extra, if it is from the price list.
+    """
+    liability: Literal["vouchers", "tips"] | str | None = None
+    """
+    Money that the hotel takes, and owes to somebody else.
+    """
+    quantity: int
+    """
+    How many.
+    """
+    taxes: list[FolioTax]
+    """
+    The taxes in `amount`.
+    """
+
+
 class Season(Model):
     """
     A period of a season, for which rate plans can have prices.
@@ -9920,7 +10308,7 @@ class StaffMember(Model):
     """
     name: str
     """
-    The user's name
+    The name that the property keeps
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
@@ -10094,6 +10482,26 @@ class Tax(Model):
     """
 
 
+class TaxChangePreview(Model):
+    """
+    The reservations that would get other taxes.
+
+    - `difference`: The change in the sum of their charges.
+    - `tax_difference`: The change in the taxes that these charges contain.
+    """
+
+    count: int
+    """
+    Their number.
+    """
+    difference: Balance
+    reservations: list[TaxChangeReservation]
+    """
+    The first 50 to arrive. Empty without the scope `reservations:read`.
+    """
+    tax_difference: Balance
+
+
 class TouristTax(Model):
     """
     A tax with an amount for each person and night.
@@ -10124,7 +10532,15 @@ class TouristTax(Model):
     """
     name: str
     """
-    The name, as shown to guests.
+    The name, as shown to guests. Taxes of the same name must be for different nights.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first night for which it is due.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last night for which it is due.
     """
 
 
@@ -10301,6 +10717,8 @@ class Article(Model):
     """
     An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
 
+    - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
+    with any amount.
     - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
     """
 
@@ -10310,7 +10728,12 @@ class Article(Model):
     """
     id: str
     """
-    Its id, by which it is posted to a folio like an extra. It changes with the name.
+    Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the stored item with the
+    same name, or else a new one.
+    """
+    liability: Literal["vouchers", "tips"] | str | None = None
+    """
+    Money that the hotel takes, and owes to somebody else.
     """
     name: str
     """
@@ -10323,12 +10746,26 @@ class ArticleCreate(Model):
     """
     An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
 
+    - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
+    with any amount.
     - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     amount: int
     """
     The price of one, in minor units.
+    """
+    id: str | None = None
+    """
+    Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the stored item with the
+    same name, or else a new one.
+    """
+    liability: Literal["vouchers", "tips"] | str | None = None
+    """
+    Money that the hotel takes, and owes to somebody else.
     """
     name: str
     """
@@ -10464,9 +10901,10 @@ class ChannelReservation(Model):
     """
     A reservation as a portal has it.
 
-    - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
-    as far as the rate plan's policy allows.
-    - `commission`: The portal's commission, for reports.
+    - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+    rate plan's policy has one.
+    - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
+    - `commission`: The portal's commission. It is credited to the portal's account.
     - `guest`: The guest. No mail is sent.
     - `status`: Its status there.
     - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
@@ -10477,6 +10915,7 @@ class ChannelReservation(Model):
         extra="forbid",
     )
     cancellation_fee: Money | None = None
+    collected: Money | None = None
     commission: Money | None = None
     guest: ChannelGuest
     paid_at_channel: bool = False
@@ -10665,6 +11104,7 @@ class CompanyAccount(Model):
 
     - `ages`: Its open items by age.
     - `uninvoiced_total`: The sum of all charges that are on no invoice, also of nights to come.
+    - `unsettled_total`: The collected amounts less the commission of all such reservations, also of stays to come.
     """
 
     ages: OpenAmounts
@@ -10681,6 +11121,11 @@ class CompanyAccount(Model):
     The reservations with charges that are on no invoice; the earliest 1,000.
     """
     uninvoiced_total: Balance
+    unsettled_reservations: list[CompanyReservationItem]
+    """
+    The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+    """
+    unsettled_total: Balance
 
 
 class EventFolioLine(Model):
@@ -10734,10 +11179,9 @@ class EventObject(Model):
     The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
     personal data of guests. Which members are present depends on `object`.
 
-    - `amount`: The amount of a payment or refund.
+    - `amount`: The amount of a payment, a refund or a sale.
     - `balance`: The balance of a reservation or a folio.
     - `credit`: The part of a `company_payment` that settles no invoice.
-    - `method`: How a payment is made.
     - `open`: The part of an invoice that is still to be paid.
     - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
     - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
@@ -10834,7 +11278,7 @@ class EventObject(Model):
     """
     id: str | None = None
     """
-    The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
+    The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates` and `feed`.
     """
     invoice_id: str | None = None
     """
@@ -10851,7 +11295,7 @@ class EventObject(Model):
     kind: str | None = None
     """
     Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
-    `write_off` or `write_off_reversal`.
+    `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
     """
     lines: list[EventFolioLine] | None = None
     """
@@ -10861,9 +11305,9 @@ class EventObject(Model):
     """
     Of a guest who was a duplicate: the guest who stays.
     """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    method: str | None = None
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    How a payment is made.
     """
     missing_since: datetime | None = None
     """
@@ -10880,7 +11324,7 @@ class EventObject(Model):
     object: str
     """
     The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-    `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
+    `company`, `company_payment`, `sale`, `business_day`, `webhook_endpoint` or `feed`.
     """
     open: Money | None = None
     outages: list[EventOutage] | None = None
@@ -10925,6 +11369,10 @@ class EventObject(Model):
     rooms: int | None = None
     """
     The number of rooms of a reservation.
+    """
+    sale_number: int | None = None
+    """
+    The number of a `sale`.
     """
     status: str | None = None
     """
@@ -11100,7 +11548,7 @@ class Extra(Model):
     """
     id: str
     """
-    Its id. It changes with the name.
+    Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
     """
     max_quantity: int | None = None
     """
@@ -11129,6 +11577,9 @@ class ExtraCreate(Model):
     - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     amount: int
     """
     The price of one, in minor units.
@@ -11137,6 +11588,10 @@ class ExtraCreate(Model):
     """
     Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
     be chosen or removed.
+    """
+    id: str | None = None
+    """
+    Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
     """
     max_quantity: int | None = None
     """
@@ -11183,6 +11638,7 @@ class FolioLine(Model):
     - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
     former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
     changes the balance, but no revenue or tax.
+    - `liability`: Of a gift voucher or a tip, which is no revenue.
     - `payer`: Who pays the charge, or for whom the payment or refund is.
     - `write_off_kind`: The expense of a write-off. Only for staff.
     """
@@ -11225,6 +11681,10 @@ class FolioLine(Model):
     )
     """
     The subject of a line.
+    """
+    liability: Literal["vouchers", "tips"] | str | None = None
+    """
+    Money that the hotel takes, and owes to somebody else.
     """
     moved_from: int | None = None
     """
@@ -11307,7 +11767,7 @@ class FolioLineCreate(Model):
     )
     amount: int | None = None
     """
-    With its tax, in minor units.
+    With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
     """
     description: str | None = None
     """
@@ -11460,7 +11920,9 @@ class HistoryEntry(Model):
     """
     An entry in the history of a reservation.
 
+    - `list_total`: The total that the reservation would have had without that agreement.
     - `sent_message`: The email that staff has written.
+    - `total`: The total that staff has agreed.
     """
 
     at: datetime
@@ -11471,6 +11933,11 @@ class HistoryEntry(Model):
     """
     Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     """
+    by_name: str | None = None
+    """
+    The name that the property keeps for that user.
+    """
+    list_total: Balance | None = None
     sent_message: ReservationMessage | None = None
     stay_id: str | None = None
     """
@@ -11480,10 +11947,11 @@ class HistoryEntry(Model):
     """
     The text of a note, the reason for an override, or the description of a line.
     """
+    total: Balance | None = None
     what: str
     """
     The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-    `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
+    `restrictions_overridden`, `price_agreed`, `line_posted`, `line_moved` and `line_split`.
     """
 
 
@@ -11749,7 +12217,7 @@ class InvoiceCreate(Model):
     """
     An invoice to issue.
 
-    - `buyer`: The company or person that it is addressed to.
+    - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
     - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
     - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
     are invoiced on its account.
@@ -11758,7 +12226,7 @@ class InvoiceCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    buyer: Buyer
+    buyer: Buyer | None = None
     language: str | None = None
     """
     The language of the document, a tag of BCP 47; by default the guest's.
@@ -11955,7 +12423,6 @@ class Payment(Model):
 
     - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
     - `failure`: Why it failed.
-    - `method`: How it is paid.
     - `next_action`: The action that the guest has to take, while `requires_action`.
     - `payer`: The payer that it was made for, if it names one.
     - `refunded`: The refunded amount; absent if nothing was refunded.
@@ -11995,9 +12462,10 @@ class Payment(Model):
     """
     The invoice that it was recorded for.
     """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str
+    method: str
     """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
+    How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+    `payment_methods`.
     """
     method_name: str | None = None
     """
@@ -12616,6 +13084,10 @@ class PropertyUpdate(Model):
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
+    absorbs_tax_changes: bool | None = None
+    """
+    Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+    """
     accounting: AccountingOrNull | None = None
     active: bool | None = None
     """
@@ -12644,6 +13116,10 @@ class PropertyUpdate(Model):
     cash_payments: Literal["on", "off"] | str | None = None
     """
     Whether a property records payments in cash: `on` or `off`.
+    """
+    cash_step_amount: int | None = None
+    """
+    The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
     """
     check_in_time: str | None = None
     """
@@ -12702,6 +13178,10 @@ class PropertyUpdate(Model):
     name: str | None = None
     """
     The name that guests see.
+    """
+    payment_methods: list[NamedMethod] | None = None
+    """
+    The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
     """
     payment_terms: list[NamedPaymentRule] | None = None
     """
@@ -13202,6 +13682,71 @@ class ReservationRecordPage(Model):
     """
 
 
+class Sale(Model):
+    """
+    A sale without a booking. It was charged and paid in one step.
+
+    - `paid`: The money that was taken. It differs from `total` if cash was rounded.
+    - `reversal`: Present once it is reversed.
+    - `total`: The sum of its lines.
+    """
+
+    by: str
+    """
+    The user or client that has made it.
+    """
+    created_at: datetime
+    """
+    When it was made.
+    """
+    date: date_aliased
+    """
+    The business date.
+    """
+    lines: list[SaleLine]
+    """
+    The items that were sold.
+    """
+    method: str
+    """
+    The code of its payment method.
+    """
+    number: int
+    """
+    From 1, without gaps.
+    """
+    paid: Money
+    reversal: SaleReversal | None = None
+    taxes: list[FolioTax]
+    """
+    The taxes in its lines, by rate.
+    """
+    test: bool
+    """
+    Whether the server's bank was one for tests.
+    """
+    total: Money
+
+
+class SalePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Sale]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class Staff(Model):
     """
     The staff of a property.
@@ -13214,6 +13759,10 @@ class Staff(Model):
     members: list[StaffMember]
     """
     By name, without administrators and the staff of all properties
+    """
+    names: list[StaffName]
+    """
+    The names of the authors of postings, also of those who have left
     """
 
 
@@ -13451,8 +14000,13 @@ class Property(Model):
     - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
     - `guest_register`: The settings of the guest register.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
+    - `tax_change`: Only in the response to a change with `dry_run`.
     """
 
+    absorbs_tax_changes: bool
+    """
+    Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+    """
     accounting: Accounting
     active: bool
     """
@@ -13481,6 +14035,10 @@ class Property(Model):
     cash_payments: Literal["on", "off"] | str
     """
     Whether a property records payments in cash: `on` or `off`.
+    """
+    cash_step_amount: int | None = None
+    """
+    The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
     """
     check_in_time: str
     """
@@ -13548,6 +14106,10 @@ class Property(Model):
     """
     The name that guests see.
     """
+    payment_methods: list[NamedMethod] | None = None
+    """
+    The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+    """
     payment_terms: list[NamedPaymentRule]
     """
     The payment terms that rate plans can choose by name.
@@ -13592,6 +14154,7 @@ class Property(Model):
     """
     0 (none) to 5.
     """
+    tax_change: TaxChangePreview | None = None
     taxes: list[TaxRule]
     """
     The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
@@ -13646,6 +14209,10 @@ class PropertyCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    absorbs_tax_changes: bool | None = None
+    """
+    Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead. An import that lacks it keeps the stored value.
+    """
     accounting: Accounting | None = None
     active: bool = True
     """
@@ -13674,6 +14241,10 @@ class PropertyCreate(Model):
     cash_payments: Literal["on", "off"] | str | None = None
     """
     Whether a property records payments in cash: `on` or `off`.
+    """
+    cash_step_amount: int | None = None
+    """
+    The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded. An import that lacks it keeps the stored value.
     """
     check_in_time: str | None = None
     """
@@ -13736,6 +14307,10 @@ class PropertyCreate(Model):
     name: str
     """
     The name that guests see.
+    """
+    payment_methods: list[NamedMethod] | None = None
+    """
+    The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none. An import that lacks it keeps the stored value.
     """
     payment_terms: list[NamedPaymentRule] | None = None
     """

@@ -955,8 +955,9 @@ export class PaymentsResource extends Resource {
    *
    * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
    *
-   * Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal` or `bank_transfer`: any
-   * amount, also after a cancellation. It confirms a held reservation, and an excess is credit.
+   * Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
+   * id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+   * is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
    *
    * Scope: `payments:write` or `billing:write` or `hotel:manage`.
    */
@@ -1026,6 +1027,19 @@ export class PaymentsResource extends Resource {
   }
 
   /**
+   * Move credit to another reservation.
+   *
+   * For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method `moved_credit`, or
+   * neither is done. The bank is not involved, even for a card payment. Only staff refunds the new payment, and voiding it takes the
+   * move back. It is `failed` with `credit_changed` if a payment of the same payer was refunded at the same time.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  moveCredit(paymentId: string, body: types.CreditMove, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/move-credit`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the receipt as PDF.
    *
    * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts state no tax: invoices do.
@@ -1078,9 +1092,9 @@ export class PaymentsResource extends Resource {
   /**
    * Void a payment.
    *
-   * For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method `cash`,
-   * `card_terminal` or `bank_transfer`, and that has no refund. No money moves: the amount is due again, the receipt is marked void,
-   * and no refund receipt is made. A payment that is voided already is returned as it is.
+   * For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
+   * its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt is made. Moved credit
+   * returns to the booking that it came from. A payment that is voided already is returned as it is; giving it another method is refused.
    *
    * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
@@ -1169,12 +1183,35 @@ export class PropertiesResource extends Resource {
   /**
    * Change a property.
    *
-   * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+   * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
+   * open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  update(hotelId: string, body: types.PropertyUpdate, options?: CallOptions & MatchOption): Promise<types.Property> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}`, body }, options);
+  update(hotelId: string, body: types.PropertyUpdate, query?: types.UpdatePropertyQuery, options?: CallOptions & MatchOption): Promise<types.Property> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}`, body, query }, options);
+  }
+
+  /**
+   * List the adjustments by staff.
+   *
+   * Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listAdjustments(hotelId: string, query: types.ListAdjustmentsQuery, options?: CallOptions): Pages<types.AdjustmentPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/adjustments`, query }, options);
+  }
+
+  /**
+   * Get the adjustments by staff as a table.
+   *
+   * One CSV file with all items of `listAdjustments`.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getAdjustmentsCsv(hotelId: string, query: types.GetAdjustmentsCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/adjustments.csv`, query }, options);
   }
 
   /**
@@ -1680,6 +1717,19 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Settle reservations with a portal or an agent.
+   *
+   * Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
+   * the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
+   * `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createCompanySettlement(hotelId: string, companyId: string, body: types.CompanySettlementCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/settlements`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the statement of a company.
    *
    * The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
@@ -1848,7 +1898,7 @@ export class PropertiesResource extends Resource {
   /**
    * Change an extra.
    *
-   * With another name it gets another id. Reservations keep the price that they have booked.
+   * It keeps its id under another name. Reservations keep the price that they have booked.
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
@@ -2112,7 +2162,7 @@ export class PropertiesResource extends Resource {
    * Get the night audit.
    *
    * A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
-   * arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+   * arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
@@ -2305,7 +2355,8 @@ export class PropertiesResource extends Resource {
    * Get the sums of a period.
    *
    * Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
-   * counts on its date. Any other line of a folio, and any correction of a closed day, counts on the business date of its posting.
+   * counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
+   * rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
    * With `Accept: text/csv` it is the one table that `table` names.
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
@@ -2343,6 +2394,9 @@ export class PropertiesResource extends Resource {
    * For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
    * unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
    * reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+   *
+   * Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
+   * calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
@@ -2612,6 +2666,52 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the sales without a booking.
+   *
+   * The latest first, including those that were reversed.
+   *
+   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  listSales(hotelId: string, query?: types.ListSalesQuery, options?: CallOptions): Pages<types.SalePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/sales`, query }, options);
+  }
+
+  /**
+   * Record a sale without a booking.
+   *
+   * It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
+   * goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createSale(hotelId: string, body: types.SaleCreate, options?: CallOptions & KeyOption): Promise<types.Sale> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/sales`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a sale without a booking.
+   *
+   * With its lines and taxes, from which a till can print a receipt.
+   *
+   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  getSale(hotelId: string, saleNumber: number, options?: CallOptions): Promise<types.Sale> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/sales/${saleNumber}` }, options);
+  }
+
+  /**
+   * Reverse a sale without a booking.
+   *
+   * Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
+   * nothing.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  reverseSale(hotelId: string, saleNumber: number, body: types.SaleReverse, options?: CallOptions & KeyOption): Promise<types.Sale> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/sales/${saleNumber}/reverse`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the staff of a property.
    *
    * For managers of the property and administrators.
@@ -2642,6 +2742,19 @@ export class PropertiesResource extends Resource {
    */
   updateStaffMember(hotelId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "PATCH", path: path`/v1/properties/${hotelId}/staff/${userId}`, body }, options);
+  }
+
+  /**
+   * Set the name of a colleague.
+   *
+   * All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
+   * and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
+   * A name that a colleague has gets a number, as in `Ada King(2)`.
+   *
+   * Scope: `staff:write`.
+   */
+  setStaffName(hotelId: string, userId: string, body: types.StaffNameCreate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/staff/${userId}/name`, body }, options);
   }
 
   /**
@@ -2703,14 +2816,39 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Get the progress of a change of taxes.
+   *
+   * After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getTaxChange(hotelId: string, options?: CallOptions): Promise<types.TaxChange> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/tax-change` }, options);
+  }
+
+  /**
    * Get the trial balance.
    *
-   * The balances since the first day of the books. Those of `deposits` are the prepayments by their rate of VAT.
+   * Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
+   * are the prepayments by their rate of VAT.
    *
    * Scope: `books:read` or `hotel:manage`.
    */
   getTrialBalance(hotelId: string, query?: types.GetTrialBalanceQuery, options?: CallOptions): Promise<types.TrialBalance> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/trial-balance`, query }, options);
+  }
+
+  /**
+   * List reservations without an invoice.
+   *
+   * Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
+   * before the property was moved to this server, and those of erased guests. The oldest come first. Call `createInvoice` for each
+   * payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listUninvoicedReservations(hotelId: string, query?: types.ListUninvoicedReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/uninvoiced-reservations`, query }, options);
   }
 }
 
@@ -2872,7 +3010,7 @@ export class ReservationsResource extends Resource {
   /**
    * Undo a check-out.
    *
-   * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
+   * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
    * again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
    *
    * Scope: `desk:write` or `hotel:manage`.
@@ -2947,6 +3085,20 @@ export class ReservationsResource extends Resource {
    */
   getConfirmation(reservationId: string, query?: types.GetConfirmationQuery, options?: CallOptions): Promise<Uint8Array> {
     return this.transport.bytes({ method: "GET", path: path`/v1/reservations/${reservationId}/confirmation.pdf`, query }, options);
+  }
+
+  /**
+   * Correct an amount of a portal or a former system.
+   *
+   * Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
+   * or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
+   * refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
+   * Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  correctExternalAmount(reservationId: string, body: types.ExternalAmountCorrect, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/correct-external-amount`, body, takesKey: true }, options);
   }
 
   /**

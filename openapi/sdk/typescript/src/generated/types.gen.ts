@@ -105,6 +105,64 @@ export type ActiveRules = {
 };
 
 /**
+ * A posting by which staff has lowered a price, taken something back or paid money out.
+ *
+ * - `amount`: For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+ * - `list_total`: For an agreed price: the total that the reservation would have had without it.
+ */
+export type Adjustment = {
+    amount: Balance;
+    /**
+     * The user or client that has posted it.
+     */
+    by: string;
+    /**
+     * The name that the property keeps for that user.
+     */
+    by_name?: string;
+    /**
+     * The company whose account has it.
+     */
+    company_id?: string;
+    /**
+     * The business date of the posting.
+     */
+    date: string;
+    /**
+     * A `refund` goes to a guest or a company, a `payout` is an expense in the cash book, and a `tip_payout` goes to staff. A waiver is
+     * a `discount`. `moved_credit` goes to another booking, and taking it back is a `reversal`.
+     */
+    kind: string;
+    list_total?: Balance;
+    /**
+     * The reason that staff has given.
+     */
+    reason?: string;
+    /**
+     * Its reservation.
+     */
+    reservation_id?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type AdjustmentPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Adjustment>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
  * The availability, rates and restrictions of a property.
  */
 export type Ari = {
@@ -173,6 +231,8 @@ export type AriNight = {
 /**
  * An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
  *
+ * - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
+ * with any amount.
  * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
  */
 export type Article = {
@@ -181,9 +241,11 @@ export type Article = {
      */
     amount: number;
     /**
-     * Its id, by which it is posted to a folio like an extra. It changes with the name.
+     * Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the stored item with the
+     * same name, or else a new one.
      */
     id: string;
+    liability?: Liability;
     /**
      * The name on bills; unique among the property's articles and extras.
      */
@@ -194,6 +256,8 @@ export type Article = {
 /**
  * An item that staff posts to bills, such as a drink from the minibar. Guests cannot book it.
  *
+ * - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
+ * with any amount.
  * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
  */
 export type ArticleCreate = {
@@ -201,6 +265,12 @@ export type ArticleCreate = {
      * The price of one, in minor units.
      */
     amount: number;
+    /**
+     * Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the stored item with the
+     * same name, or else a new one.
+     */
+    id?: string;
+    liability?: Liability;
     /**
      * The name on bills; unique among the property's articles and extras.
      */
@@ -1180,6 +1250,10 @@ export type CashDayPerson = {
      */
     by?: string;
     /**
+     * The name that the property keeps for that user.
+     */
+    by_name?: string;
+    /**
      * The differences of counts, in minor units; negative if cash was short.
      */
     difference_amount: number;
@@ -1217,6 +1291,10 @@ export type CashEntry = {
      */
     by?: string;
     /**
+     * The name that the property keeps for that user.
+     */
+    by_name?: string;
+    /**
      * The company of a payment or a refund.
      */
     company_id?: string;
@@ -1249,13 +1327,17 @@ export type CashEntry = {
      * The `number` of the entry that it reverses.
      */
     reverses?: number;
+    /**
+     * The sale of a payment.
+     */
+    sale_number?: number;
 };
 
 /**
  * An entry that staff makes.
  *
  * - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
- * - `kind`: `cash_in`, `cash_out`, `payout` or `count`.
+ * - `kind`: `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
  */
 export type CashEntryCreate = {
     amount: Money;
@@ -1267,10 +1349,10 @@ export type CashEntryCreate = {
 };
 
 /**
- * The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
- * `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+ * The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
+ * `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
  */
-export type CashEntryKind = 'cash_in' | 'cash_out' | 'payout' | 'count' | 'reversal' | 'payment' | 'refund' | (string & {});
+export type CashEntryKind = 'cash_in' | 'cash_out' | 'payout' | 'count' | 'reversal' | 'payment' | 'refund' | 'tip_payout' | (string & {});
 
 /**
  * One page of a list.
@@ -1988,9 +2070,10 @@ export type ChannelRateMapping = {
 /**
  * A reservation as a portal has it.
  *
- * - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or the portal has received,
- * as far as the rate plan's policy allows.
- * - `commission`: The portal's commission, for reports.
+ * - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+ * rate plan's policy has one.
+ * - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
+ * - `commission`: The portal's commission. It is credited to the portal's account.
  * - `guest`: The guest. No mail is sent.
  * - `status`: Its status there.
  * - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
@@ -1998,6 +2081,7 @@ export type ChannelRateMapping = {
  */
 export type ChannelReservation = {
     cancellation_fee?: Money;
+    collected?: Money;
     commission?: Money;
     guest: ChannelGuest;
     /**
@@ -2996,6 +3080,10 @@ export type Company = {
      */
     country: string;
     /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+     */
+    debtor_number?: number;
+    /**
      * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     email?: string;
@@ -3048,6 +3136,7 @@ export type Company = {
  *
  * - `ages`: Its open items by age.
  * - `uninvoiced_total`: The sum of all charges that are on no invoice, also of nights to come.
+ * - `unsettled_total`: The collected amounts less the commission of all such reservations, also of stays to come.
  */
 export type CompanyAccount = {
     ages: OpenAmounts;
@@ -3064,6 +3153,11 @@ export type CompanyAccount = {
      */
     uninvoiced_reservations: Array<UninvoicedReservation>;
     uninvoiced_total: Balance;
+    /**
+     * The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+     */
+    unsettled_reservations: Array<CompanyReservationItem>;
+    unsettled_total: Balance;
 };
 
 /**
@@ -3142,6 +3236,10 @@ export type CompanyCreate = {
      */
     country: string;
     /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+     */
+    debtor_number?: number;
+    /**
      * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
     email?: string;
@@ -3186,7 +3284,6 @@ export type CompanyCreate = {
  *
  * - `amount`: Positive if it raises the company's debt.
  * - `kind`: The kind of the entry.
- * - `method`: How a payment was made.
  * - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
  * - `write_off_kind`: The expense of a write-off.
  */
@@ -3225,7 +3322,10 @@ export type CompanyEntry = {
      */
     invoice_number?: string;
     kind: CompanyEntryKind;
-    method?: PaymentMethodCode;
+    /**
+     * How a payment was made.
+     */
+    method?: string;
     /**
      * Counts the entries of the account, from 1.
      */
@@ -3240,6 +3340,10 @@ export type CompanyEntry = {
      */
     reference?: string;
     /**
+     * The reservations of a settlement.
+     */
+    reservations?: Array<CompanyReservationItem>;
+    /**
      * The day on which the money moved, if one was entered.
      */
     value_date?: string;
@@ -3248,9 +3352,9 @@ export type CompanyEntry = {
 
 /**
  * The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
- * a refund, and a `write_off_reversal` a write-off.
+ * a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
  */
-export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | 'refund' | 'refund_reversal' | 'write_off' | 'write_off_reversal' | (string & {});
+export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | 'refund' | 'refund_reversal' | 'write_off' | 'write_off_reversal' | 'settlement' | 'settlement_reversal' | (string & {});
 
 /**
  * Why an entry is reversed.
@@ -3277,9 +3381,9 @@ export type CompanyInvoiceCreate = {
 };
 
 /**
- * The kind of a company. It is a label: all kinds have the same terms.
+ * The kind of a company. It is a label: all kinds have the same terms. A `portal` is made with its first booking.
  */
-export type CompanyKind = 'company' | 'agent' | 'tour_operator' | (string & {});
+export type CompanyKind = 'company' | 'agent' | 'tour_operator' | 'portal' | (string & {});
 
 /**
  * One page of a list.
@@ -3313,7 +3417,6 @@ export type CompanyPaymentAllocate = {
  * Money that a company has paid, or that it has got back.
  *
  * - `amount`: In the currency of the property.
- * - `method`: By default `bank_transfer`; not `card`.
  */
 export type CompanyPaymentCreate = {
     amount: Money;
@@ -3321,7 +3424,10 @@ export type CompanyPaymentCreate = {
      * The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
      */
     invoice_ids?: Array<string>;
-    method?: PaymentMethodCode;
+    /**
+     * `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+     */
+    method?: string;
     /**
      * Records a refund instead: the property has paid this much of the company's credit back to it.
      */
@@ -3332,6 +3438,31 @@ export type CompanyPaymentCreate = {
     reference?: string;
     /**
      * The day on which the money moved, today at the latest. The entry is posted today all the same.
+     */
+    value_date?: string;
+};
+
+/**
+ * A portal's payout, a payment net of commission, or commission that the property has paid.
+ *
+ * - `amount`: In the currency of the property.
+ */
+export type CompanyPayoutCreate = {
+    amount: Money;
+    /**
+     * `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+     */
+    method?: string;
+    /**
+     * The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+     */
+    pay_out?: boolean;
+    /**
+     * The text of the transfer.
+     */
+    reference?: string;
+    /**
+     * The day on which the money moved, today at the latest.
      */
     value_date?: string;
 };
@@ -3361,6 +3492,34 @@ export type CompanyReceivables = {
      * Its name.
      */
     name: string;
+};
+
+/**
+ * The amounts between the property and a portal or an agent for one reservation.
+ *
+ * - `collected`: The amount that the portal collects. It is negative if that has fallen since a settlement.
+ * - `commission`: The commission that the property owes.
+ */
+export type CompanyReservationItem = {
+    collected: Balance;
+    commission: Balance;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+};
+
+/**
+ * The reservations to settle with a portal or an agent.
+ *
+ * - `payout`: The money that has moved for them, if any.
+ */
+export type CompanySettlementCreate = {
+    payout?: CompanyPayoutCreate;
+    /**
+     * Some of the account's `unsettled_reservations`.
+     */
+    reservation_ids: Array<string>;
 };
 
 /**
@@ -3417,6 +3576,10 @@ export type CompanyUpdate = {
      * ISO 3166-1 alpha-2.
      */
     country?: string;
+    /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from 10001.
+     */
+    debtor_number?: number | null;
     /**
      * The address of its accounts department. Its invoices and credit notes are mailed to it.
      */
@@ -3512,6 +3675,19 @@ export type ContactDetails = {
      * The postcode.
      */
     postcode?: string;
+};
+
+/**
+ * Credit that moves to another reservation.
+ *
+ * - `amount`: In the payment's currency. By default the payer's credit, as far as the payment reaches.
+ */
+export type CreditMove = {
+    amount?: Money;
+    /**
+     * The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+     */
+    reservation_id: string;
 };
 
 /**
@@ -3647,7 +3823,7 @@ export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link' | 'deposit';
 /**
  * A reservation that staff makes for a guest.
  *
- * - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+ * - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
  * - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
  * ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
  * `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
@@ -3983,10 +4159,9 @@ export type EventNight = {
  * The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
  * personal data of guests. Which members are present depends on `object`.
  *
- * - `amount`: The amount of a payment or refund.
+ * - `amount`: The amount of a payment, a refund or a sale.
  * - `balance`: The balance of a reservation or a folio.
  * - `credit`: The part of a `company_payment` that settles no invoice.
- * - `method`: How a payment is made.
  * - `open`: The part of an invoice that is still to be paid.
  * - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
  * - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
@@ -4082,7 +4257,7 @@ export type EventObject = {
      */
     hotel_id?: string;
     /**
-     * The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
+     * The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates` and `feed`.
      */
     id?: string;
     /**
@@ -4099,7 +4274,7 @@ export type EventObject = {
     issued_on?: string;
     /**
      * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
-     * `write_off` or `write_off_reversal`.
+     * `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
      */
     kind?: string;
     /**
@@ -4110,7 +4285,10 @@ export type EventObject = {
      * Of a guest who was a duplicate: the guest who stays.
      */
     merged_into_id?: string;
-    method?: PaymentMethodCode;
+    /**
+     * How a payment is made.
+     */
+    method?: string;
     /**
      * Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
      */
@@ -4125,7 +4303,7 @@ export type EventObject = {
     number?: string;
     /**
      * The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-     * `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
+     * `company`, `company_payment`, `sale`, `business_day`, `webhook_endpoint` or `feed`.
      */
     object: string;
     open?: Money;
@@ -4172,6 +4350,10 @@ export type EventObject = {
      * The number of rooms of a reservation.
      */
     rooms?: number;
+    /**
+     * The number of a `sale`.
+     */
+    sale_number?: number;
     /**
      * The status of a reservation, stay, block, payment or refund.
      */
@@ -4292,6 +4474,10 @@ export type ExportedAccount = {
      */
     pending_email?: string;
     /**
+     * The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are kept
+     */
+    staff_names: Array<string>;
+    /**
      * Whether two-step verification is on
      */
     two_step: boolean;
@@ -4343,8 +4529,6 @@ export type ExportedMessage = {
 
 /**
  * A payment in an export.
- *
- * - `method`: How it was paid
  */
 export type ExportedPayment = {
     amount?: Money;
@@ -4359,7 +4543,7 @@ export type ExportedPayment = {
     /**
      * The guest's address at the time
      */
-    email: string;
+    email?: string;
     /**
      * `pay_…`
      */
@@ -4368,7 +4552,10 @@ export type ExportedPayment = {
      * The invoice that it was recorded for
      */
     invoice_id?: string;
-    method: PaymentMethodCode;
+    /**
+     * How it was paid
+     */
+    method: string;
     /**
      * The masked card, or the method at the hotel
      */
@@ -4560,6 +4747,25 @@ export type ExportedStay = {
 };
 
 /**
+ * The right value of an amount from another system.
+ *
+ * - `kind`: The amount to correct.
+ */
+export type ExternalAmountCorrect = {
+    /**
+     * Its whole new value in minor units, and not the difference. It can be 0.
+     */
+    amount: number;
+    kind: ExternalAmountKind;
+};
+
+/**
+ * An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
+ * `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
+ */
+export type ExternalAmountKind = 'collected' | 'fee' | 'commission' | 'paid_before' | 'paid_back_in_cash' | 'paid_back_by_transfer';
+
+/**
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
@@ -4576,7 +4782,7 @@ export type Extra = {
      */
     compulsory: boolean;
     /**
-     * Its id. It changes with the name.
+     * Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
      */
     id: string;
     /**
@@ -4625,6 +4831,10 @@ export type ExtraCreate = {
      * be chosen or removed.
      */
     compulsory?: boolean;
+    /**
+     * Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
+     */
+    id?: string;
     /**
      * The most items or persons in one reservation. Absent: 9 items, or all guests.
      */
@@ -4906,6 +5116,7 @@ export type Folio = {
  * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
  * former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
  * changes the balance, but no revenue or tax.
+ * - `liability`: Of a gift voucher or a tip, which is no revenue.
  * - `payer`: Who pays the charge, or for whom the payment or refund is.
  * - `write_off_kind`: The expense of a write-off. Only for staff.
  */
@@ -4931,6 +5142,7 @@ export type FolioLine = {
      */
     invoice_id?: string;
     kind: FolioLineKind;
+    liability?: Liability;
     /**
      * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
      */
@@ -5004,7 +5216,7 @@ export type FolioLine = {
  */
 export type FolioLineCreate = {
     /**
-     * With its tax, in minor units.
+     * With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
      */
     amount?: number;
     /**
@@ -5519,7 +5731,9 @@ export type GuestUpdate = {
 /**
  * An entry in the history of a reservation.
  *
+ * - `list_total`: The total that the reservation would have had without that agreement.
  * - `sent_message`: The email that staff has written.
+ * - `total`: The total that staff has agreed.
  */
 export type HistoryEntry = {
     /**
@@ -5530,6 +5744,11 @@ export type HistoryEntry = {
      * Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
      */
     by?: string;
+    /**
+     * The name that the property keeps for that user.
+     */
+    by_name?: string;
+    list_total?: Balance;
     sent_message?: ReservationMessage;
     /**
      * The room, if it happened to one of several, or if a line was posted to one.
@@ -5539,9 +5758,10 @@ export type HistoryEntry = {
      * The text of a note, the reason for an override, or the description of a line.
      */
     text?: string;
+    total?: Balance;
     /**
      * The event, as in `timeline` of the reservation; `note` for a note; `message` for an email of staff;
-     * `restrictions_overridden`, `line_posted`, `line_moved` and `line_split`.
+     * `restrictions_overridden`, `price_agreed`, `line_posted`, `line_moved` and `line_split`.
      */
     what: string;
 };
@@ -6239,13 +6459,13 @@ export type InvoiceAddressOrNull = {
 /**
  * An invoice to issue.
  *
- * - `buyer`: The company or person that it is addressed to.
+ * - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
  * - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
  * - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
  * are invoiced on its account.
  */
 export type InvoiceCreate = {
-    buyer: Buyer;
+    buyer?: Buyer;
     /**
      * The language of the document, a tag of BCP 47; by default the guest's.
      */
@@ -6522,6 +6742,10 @@ export type JournalEntry = {
      * The reservation that it comes from.
      */
     reservation_id?: string;
+    /**
+     * The sale without a booking that it comes from.
+     */
+    sale_number?: number;
 };
 
 /**
@@ -6564,13 +6788,9 @@ export type JournalPosting = {
      */
     amount: number;
     /**
-     * With the accounts `companies` and `agents`.
+     * With the account `companies`, which includes portals and agents.
      */
     company_id?: string;
-    /**
-     * With the account `portals`: the name of the portal.
-     */
-    portal?: string;
     /**
      * The rate of a tax. For revenue and deposits, that of their VAT.
      */
@@ -6620,17 +6840,13 @@ export type LedgerBalance = {
     accounts: Array<JournalPosting>;
     balance: Balance;
     /**
-     * In the ledgers `companies` and `agents`.
+     * In the ledger `companies`, which includes portals and agents.
      */
     company_id?: string;
     /**
      * The present name of that company.
      */
     company_name?: string;
-    /**
-     * In the ledger `portals`: the name of the portal.
-     */
-    portal?: string;
     /**
      * In the ledgers `deposits` and `guests`.
      */
@@ -6654,6 +6870,11 @@ export type LedgerBalancePage = {
      */
     unreachable?: Array<string>;
 };
+
+/**
+ * Money that the hotel takes, and owes to somebody else.
+ */
+export type Liability = 'vouchers' | 'tips' | (string & {});
 
 /**
  * A group without a majority.
@@ -6716,6 +6937,11 @@ export type MealPlan = 'room_only' | 'breakfast' | 'half_board' | 'full_board' |
 export type MealPlanOrNull = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive' | (string & {});
 
 /**
+ * The account of a method's money: a `clearing` account of its own, the `cash` book, or the liability for gift vouchers (`voucher`).
+ */
+export type MethodKind = 'clearing' | 'cash' | 'voucher' | (string & {});
+
+/**
  * An amount of money.
  */
 export type Money = {
@@ -6743,6 +6969,28 @@ export type NamedCancellationRule = {
     cancellation: CancellationRule;
     /**
      * Unique within the property. Guests do not see it.
+     */
+    name: string;
+};
+
+/**
+ * A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+ *
+ * - `kind`: The account of its money.
+ */
+export type NamedMethod = {
+    /**
+     * Whether staff can choose it.
+     */
+    active?: boolean;
+    /**
+     * Its code in payments, and part of the name of its account in the journal: a small letter, then also digits and `_`. Send it again with a
+     * new name. Absent: one that is made of the name.
+     */
+    id?: string;
+    kind?: MethodKind;
+    /**
+     * The name at the desk, and on receipts and invoices. Scripts other than the Latin one allow fewer characters.
      */
     name: string;
 };
@@ -6816,7 +7064,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | 'unexplained_refund' | (string & {});
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | 'unexplained_refund' | 'portal_amount' | 'virtual_card' | 'missing_invoice' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -7408,7 +7656,7 @@ export type OriginalRecord = {
 /**
  * The kind of a record in an export. A `reservation` can be an open option.
  */
-export type OriginalRecordKind = 'books' | 'company' | 'guest' | 'block' | 'reservation' | 'account_entry' | 'cash_entry' | (string & {});
+export type OriginalRecordKind = 'books' | 'company' | 'guest' | 'block' | 'reservation' | 'account_entry' | 'cash_entry' | 'sale' | (string & {});
 
 /**
  * One page of a list.
@@ -7648,7 +7896,6 @@ export type PayerKind = 'booker' | 'guest' | 'company' | (string & {});
  *
  * - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
  * - `failure`: Why it failed.
- * - `method`: How it is paid.
  * - `next_action`: The action that the guest has to take, while `requires_action`.
  * - `payer`: The payer that it was made for, if it names one.
  * - `refunded`: The refunded amount; absent if nothing was refunded.
@@ -7688,7 +7935,11 @@ export type Payment = {
      * The invoice that it was recorded for.
      */
     invoice_id?: string;
-    method: PaymentMethodCode;
+    /**
+     * How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+     * `payment_methods`.
+     */
+    method: string;
     /**
      * The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
      */
@@ -7803,11 +8054,6 @@ export type PaymentLinkCreate = {
 };
 
 /**
- * How a payment is made: by `card` through the bank, or to the hotel directly.
- */
-export type PaymentMethodCode = 'card' | 'cash' | 'card_terminal' | 'bank_transfer' | (string & {});
-
-/**
  * The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
  */
 export type PaymentMode = 'sandbox' | 'test' | 'live' | 'none' | (string & {});
@@ -7907,12 +8153,13 @@ export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'fa
 
 /**
  * Why a payment is voided.
- *
- * - `payment_method`: The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
- * takes this one's place, and gets a receipt of its own.
  */
 export type PaymentVoid = {
-    payment_method?: PaymentMethodCode;
+    /**
+     * The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
+     * takes this one's place, and gets a receipt of its own.
+     */
+    payment_method?: string;
     /**
      * The reason, for staff.
      */
@@ -8335,8 +8582,13 @@ export type PromotionUpdate = {
  * - `cash_payments`: Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
  * - `guest_register`: The settings of the guest register.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
+ * - `tax_change`: Only in the response to a change with `dry_run`.
  */
 export type Property = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+     */
+    absorbs_tax_changes: boolean;
     accounting: Accounting;
     /**
      * Whether the hotel can be booked.
@@ -8363,6 +8615,10 @@ export type Property = {
      */
     card_incidentals_max?: number;
     cash_payments: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+     */
+    cash_step_amount?: number;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
@@ -8430,6 +8686,10 @@ export type Property = {
      */
     name: string;
     /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+     */
+    payment_methods?: Array<NamedMethod>;
+    /**
      * The payment terms that rate plans can choose by name.
      */
     payment_terms: Array<NamedPaymentRule>;
@@ -8473,6 +8733,7 @@ export type Property = {
      * 0 (none) to 5.
      */
     stars: number;
+    tax_change?: TaxChangePreview;
     /**
      * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
      * is added if the list lacks it.
@@ -8533,6 +8794,10 @@ export type PropertyCalendarUpdate = {
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
  */
 export type PropertyCreate = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead. An import that lacks it keeps the stored value.
+     */
+    absorbs_tax_changes?: boolean;
     accounting?: Accounting;
     /**
      * Whether the hotel can be booked.
@@ -8559,6 +8824,10 @@ export type PropertyCreate = {
      */
     card_incidentals_max?: number;
     cash_payments?: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded. An import that lacks it keeps the stored value.
+     */
+    cash_step_amount?: number;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
      */
@@ -8621,6 +8890,10 @@ export type PropertyCreate = {
      * The name that guests see.
      */
     name: string;
+    /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none. An import that lacks it keeps the stored value.
+     */
+    payment_methods?: Array<NamedMethod>;
     /**
      * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
      */
@@ -9295,6 +9568,10 @@ export type PropertyRoomTypeUpdate = {
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type PropertyUpdate = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+     */
+    absorbs_tax_changes?: boolean;
     accounting?: AccountingOrNull;
     /**
      * Whether the hotel can be booked.
@@ -9321,6 +9598,10 @@ export type PropertyUpdate = {
      */
     card_incidentals_max?: number | null;
     cash_payments?: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+     */
+    cash_step_amount?: number | null;
     /**
      * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
@@ -9379,6 +9660,10 @@ export type PropertyUpdate = {
      * The name that guests see.
      */
     name?: string;
+    /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+     */
+    payment_methods?: Array<NamedMethod>;
     /**
      * The payment terms that rate plans can choose by name.
      */
@@ -9834,8 +10119,6 @@ export type RecordTax = {
 
 /**
  * A refund.
- *
- * - `settled_with`: The `method` with which it was settled.
  */
 export type Refund = {
     amount: Money;
@@ -9867,7 +10150,10 @@ export type Refund = {
      * How staff paid the guest, because the bank could not.
      */
     settled_otherwise?: string;
-    settled_with?: PaymentMethodCode;
+    /**
+     * The `method` with which it was settled.
+     */
+    settled_with?: string;
     status: RefundStatus;
     /**
      * Whether it failed and is not owed any more, because the payer's credit is used up.
@@ -9880,7 +10166,6 @@ export type Refund = {
  *
  * - `amount`: The amount; by default all that is left.
  * - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
- * - `payment_method`: How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
  */
 export type RefundCreate = {
     amount?: Money;
@@ -9890,7 +10175,10 @@ export type RefundCreate = {
      * that is left of them. Without them, it lowers the payer's nights first.
      */
     lines?: Array<number>;
-    payment_method?: PaymentMethodCode;
+    /**
+     * How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
+     */
+    payment_method?: string;
     /**
      * The reason, which the guest reads.
      */
@@ -9916,12 +10204,13 @@ export type RefundExplain = {
 
 /**
  * How a guest was paid in another way.
- *
- * - `method`: The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
- * `bank_transfer`.
  */
 export type RefundSettle = {
-    method?: PaymentMethodCode;
+    /**
+     * The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+     * `bank_transfer`.
+     */
+    method?: string;
     /**
      * For example `Bank transfer of 24 November`.
      */
@@ -10728,7 +11017,7 @@ export type ReservationCancel = {
 export type ReservationChange = {
     /**
      * Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
-     * difference. Tourist taxes follow the new stay.
+     * difference. Tourist taxes follow the new stay. It needs `refunds:write`.
      */
     keep_price?: boolean;
     /**
@@ -11775,6 +12064,170 @@ export type RoomingListResult = {
 };
 
 /**
+ * A sale without a booking. It was charged and paid in one step.
+ *
+ * - `paid`: The money that was taken. It differs from `total` if cash was rounded.
+ * - `reversal`: Present once it is reversed.
+ * - `total`: The sum of its lines.
+ */
+export type Sale = {
+    /**
+     * The user or client that has made it.
+     */
+    by: string;
+    /**
+     * When it was made.
+     */
+    created_at: string;
+    /**
+     * The business date.
+     */
+    date: string;
+    /**
+     * The items that were sold.
+     */
+    lines: Array<SaleLine>;
+    /**
+     * The code of its payment method.
+     */
+    method: string;
+    /**
+     * From 1, without gaps.
+     */
+    number: number;
+    paid: Money;
+    reversal?: SaleReversal;
+    /**
+     * The taxes in its lines, by rate.
+     */
+    taxes: Array<FolioTax>;
+    /**
+     * Whether the server's bank was one for tests.
+     */
+    test: boolean;
+    total: Money;
+};
+
+/**
+ * A sale without a booking, with its payment.
+ */
+export type SaleCreate = {
+    /**
+     * The items that are sold.
+     */
+    lines: Array<SaleLineCreate>;
+    /**
+     * `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+     */
+    method: string;
+};
+
+/**
+ * A line of a sale.
+ *
+ * - `liability`: Of a gift voucher or a tip, which is no revenue.
+ */
+export type SaleLine = {
+    /**
+     * The price of all of them with their tax, in minor units.
+     */
+    amount: number;
+    /**
+     * The text on the receipt.
+     */
+    description: string;
+    /**
+     * The article or extra, if it is from the price list.
+     */
+    extra_id?: string;
+    liability?: Liability;
+    /**
+     * How many.
+     */
+    quantity: number;
+    /**
+     * The taxes in `amount`.
+     */
+    taxes: Array<FolioTax>;
+};
+
+/**
+ * An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
+ */
+export type SaleLineCreate = {
+    /**
+     * The text on the receipt. An erasure keeps it, so it must not name a guest.
+     */
+    description?: string;
+    /**
+     * One of the property's articles or extras, at its present price and with its tax.
+     */
+    extra_id?: string;
+    /**
+     * How many; 1 by default.
+     */
+    quantity?: number;
+    /**
+     * The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+     */
+    tax_percent?: number;
+    /**
+     * The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+     */
+    unit_amount?: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type SalePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Sale>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The reversal of a sale and its payment.
+ */
+export type SaleReversal = {
+    /**
+     * The user or client that has made it.
+     */
+    by: string;
+    /**
+     * When it was made.
+     */
+    created_at: string;
+    /**
+     * The business date.
+     */
+    date: string;
+    /**
+     * The text that staff has given.
+     */
+    reason: string;
+};
+
+/**
+ * Why a sale is reversed.
+ */
+export type SaleReverse = {
+    /**
+     * An erasure keeps it, so it must not name a guest.
+     */
+    reason: string;
+};
+
+/**
  * A charge of the saved card.
  *
  * - `amount`: A part of the balance. By default as much of `payment.now` as the guest has agreed to.
@@ -12171,6 +12624,10 @@ export type Staff = {
      * By name, without administrators and the staff of all properties
      */
     members: Array<StaffMember>;
+    /**
+     * The names of the authors of postings, also of those who have left
+     */
+    names: Array<StaffName>;
 };
 
 /**
@@ -12182,7 +12639,7 @@ export type StaffMember = {
      */
     email: string;
     /**
-     * The user's name
+     * The name that the property keeps
      */
     name: string;
     role: StaffRole;
@@ -12201,6 +12658,30 @@ export type StaffMember = {
  */
 export type StaffMemberUpdate = {
     role: StaffRole;
+};
+
+/**
+ * The name that a property keeps for a colleague.
+ */
+export type StaffName = {
+    /**
+     * The name
+     */
+    name: string;
+    /**
+     * The user, as in the member `by` of postings
+     */
+    user_id: string;
+};
+
+/**
+ * The new name of a colleague.
+ */
+export type StaffNameCreate = {
+    /**
+     * The name
+     */
+    name: string;
 };
 
 /**
@@ -12567,6 +13048,56 @@ export type TaxAtHotel = {
 export type TaxBase = 'price' | 'net' | 'compound' | (string & {});
 
 /**
+ * The progress of the latest change of a property's taxes.
+ */
+export type TaxChange = {
+    /**
+     * The number of reservations that have got other taxes.
+     */
+    changed_count: number;
+    /**
+     * The number of reservations that are still to be checked; 0 when the change is complete.
+     */
+    remaining_count: number;
+};
+
+/**
+ * The reservations that would get other taxes.
+ *
+ * - `difference`: The change in the sum of their charges.
+ * - `tax_difference`: The change in the taxes that these charges contain.
+ */
+export type TaxChangePreview = {
+    /**
+     * Their number.
+     */
+    count: number;
+    difference: Balance;
+    /**
+     * The first 50 to arrive. Empty without the scope `reservations:read`.
+     */
+    reservations: Array<TaxChangeReservation>;
+    tax_difference: Balance;
+};
+
+/**
+ * A reservation that would get other taxes.
+ *
+ * - `difference`: The change in its charges.
+ */
+export type TaxChangeReservation = {
+    /**
+     * The day of arrival.
+     */
+    check_in: string;
+    difference: Balance;
+    /**
+     * Its id.
+     */
+    reservation_id: string;
+};
+
+/**
  * The kind of a tax.
  */
 export type TaxKind = 'vat' | 'sales' | 'service_charge' | 'tourist' | (string & {});
@@ -12600,11 +13131,11 @@ export type TaxRule = {
      */
     percent: number;
     /**
-     * The first night for which it is due.
+     * The first night or day for which it is due.
      */
     valid_from?: string;
     /**
-     * The last night for which it is due.
+     * The last night or day for which it is due. Extras and articles then have the tax of the same name that begins on the next day.
      */
     valid_until?: string;
 };
@@ -12788,9 +13319,17 @@ export type TouristTax = {
      */
     max_nights?: number;
     /**
-     * The name, as shown to guests.
+     * The name, as shown to guests. Taxes of the same name must be for different nights.
      */
     name: string;
+    /**
+     * The first night for which it is due.
+     */
+    valid_from?: string;
+    /**
+     * The last night for which it is due.
+     */
+    valid_until?: string;
 };
 
 /**
@@ -13848,6 +14387,60 @@ export type ListPropertiesQuery = {
 };
 
 /**
+ * Query parameters of `properties.update`.
+ */
+export type UpdatePropertyQuery = {
+    /**
+     * If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `properties.listAdjustments`.
+ */
+export type ListAdjustmentsQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Only those of this user or client
+     */
+    by?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.getAdjustmentsCsv`.
+ */
+export type GetAdjustmentsCsvQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Only those of this user or client
+     */
+    by?: string;
+};
+
+/**
  * Query parameters of `properties.getAri`.
  */
 export type GetAriQuery = {
@@ -14634,6 +15227,20 @@ export type GetRoomCalendarQuery = {
 };
 
 /**
+ * Query parameters of `properties.listSales`.
+ */
+export type ListSalesQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listStays`.
  */
 export type ListStaysQuery = {
@@ -14679,6 +15286,20 @@ export type GetTrialBalanceQuery = {
      * The day at whose end the balances are taken; by default the open day so far
      */
     date?: string;
+};
+
+/**
+ * Query parameters of `properties.listUninvoicedReservations`.
+ */
+export type ListUninvoicedReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**

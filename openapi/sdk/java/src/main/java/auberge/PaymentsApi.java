@@ -77,9 +77,10 @@ public final class PaymentsApi {
      *
      * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
      *
-     * Staff of the hotel records money that it has received with the payment method {@code cash}, {@code card_terminal} or
-     * {@code bank_transfer}: any amount, also after a cancellation. It confirms a held reservation, and an excess is
-     * credit.
+     * Staff of the hotel records money that it has received with the payment method {@code cash}, {@code card_terminal},
+     * {@code bank_transfer} or the id of one of the property's {@code payment_methods}: any amount, also after a cancellation.
+     * It confirms a held reservation, and an excess is credit. Cash that settles the balance to the property's
+     * {@code cash_step_amount} has its difference written off.
      *
      * Scope: {@code payments:write} or {@code billing:write} or {@code hotel:manage}.
      */
@@ -218,6 +219,26 @@ public final class PaymentsApi {
     }
 
     /**
+     * Move credit to another reservation.
+     *
+     * For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method
+     * {@code moved_credit}, or neither is done. The bank is not involved, even for a card payment. Only staff refunds the
+     * new payment, and voiding it takes the move back. It is {@code failed} with {@code credit_changed} if a payment of the same
+     * payer was refunded at the same time.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public Payment moveCredit(String paymentId, CreditMove body) {
+        return moveCredit(paymentId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Payment moveCredit(String paymentId, CreditMove body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/payments/{payment_id}/move-credit", List.of(paymentId), null, body, true), options, Payment.class);
+    }
+
+    /**
      * Retry a refund that failed.
      *
      * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
@@ -260,10 +281,10 @@ public final class PaymentsApi {
     /**
      * Void a payment.
      *
-     * For staff of the hotel and administrators. Takes back a payment that was entered by mistake with the method
-     * {@code cash}, {@code card_terminal} or {@code bank_transfer}, and that has no refund. No money moves: the amount is due again,
-     * the receipt is marked void, and no refund receipt is made. A payment that is voided already is returned as it
-     * is.
+     * For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund,
+     * with its rounding. No money moves: the amount is due again, the receipt is marked void, and no refund receipt
+     * is made. Moved credit returns to the booking that it came from. A payment that is voided already is returned
+     * as it is; giving it another method is refused.
      *
      * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */

@@ -60,6 +60,10 @@ public final class PropertiesApi {
      * method {@code cash}, {@code card_terminal} or {@code bank_transfer}. Refused like other reservations: 409 {@code sold-out},
      * {@code stop-sell}, {@code stay-restricted} or {@code inactive}, 410 {@code offer-expired}.
      *
+     * Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no
+     * free room, and the calendar's restrictions do not apply. It can be cancelled for at least seven days, unless
+     * it is checked in or out.
+     *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation bookForGuest(String hotelId, DeskReservationCreate body) {
@@ -249,6 +253,27 @@ public final class PropertiesApi {
     }
 
     /**
+     * Settle reservations with a portal or an agent.
+     *
+     * Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It
+     * is offset against the account's other open items, and then against the {@code payout}. A difference stays open until
+     * it is paid or written off. {@code reverseCompanyPayment} takes the entry back. If a reservation changes later, the
+     * difference is unsettled again.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CompanyEntry createCompanySettlement(String hotelId, String companyId, CompanySettlementCreate body) {
+        return createCompanySettlement(hotelId, companyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry createCompanySettlement(String hotelId, String companyId, CompanySettlementCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/settlements", List.of(hotelId, companyId),
+                                      null, body, true),
+                options, CompanyEntry.class);
+    }
+
+    /**
      * Write off an open item of a company.
      *
      * A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
@@ -425,6 +450,24 @@ public final class PropertiesApi {
     public PropertyRoomType createRoomType(String hotelId, PropertyRoomTypeCreate body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/properties/{hotel_id}/room-types", List.of(hotelId), null, body, true), options,
                 PropertyRoomType.class);
+    }
+
+    /**
+     * Record a sale without a booking.
+     *
+     * It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's
+     * {@code cash_step_amount}, and goes into the cash book. Send an {@code Idempotency-Key}, so that a retry makes no second
+     * sale.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Sale createSale(String hotelId, SaleCreate body) {
+        return createSale(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Sale createSale(String hotelId, SaleCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/sales", List.of(hotelId), null, body, true), options, Sale.class);
     }
 
     /**
@@ -724,6 +767,23 @@ public final class PropertiesApi {
     /** The same with options for this request. */
     public Property get(String hotelId, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}", List.of(hotelId), null, null, false), options, Property.class);
+    }
+
+    /**
+     * Get the adjustments by staff as a table.
+     *
+     * One CSV file with all items of {@code listAdjustments}.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public byte[] getAdjustmentsCsv(String hotelId, GetAdjustmentsCsvParams params) {
+        return getAdjustmentsCsv(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public byte[] getAdjustmentsCsv(String hotelId, GetAdjustmentsCsvParams params, RequestOptions options) {
+        return transport.sendForBytes(
+                new Call("GET", "/v1/properties/{hotel_id}/adjustments.csv", List.of(hotelId), params, null, false), options);
     }
 
     /**
@@ -1059,7 +1119,8 @@ public final class PropertiesApi {
      * Get the night audit.
      *
      * A business day ends by itself, at the property's {@code day_end_time}. This lists the decisions that are left:
-     * guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+     * guests who have neither arrived nor left, stays without a room, unpaid amounts, missing invoices and
+     * overbooked nights.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
@@ -1256,6 +1317,24 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get a sale without a booking.
+     *
+     * With its lines and taxes, from which a till can print a receipt.
+     *
+     * Scope: {@code payments:read} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code hotel:manage}.
+     */
+    public Sale getSale(String hotelId, Integer saleNumber) {
+        return getSale(hotelId, saleNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Sale getSale(String hotelId, Integer saleNumber, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/sales/{sale_number}", List.of(hotelId, saleNumber), null, null, false), options,
+                Sale.class);
+    }
+
+    /**
      * Get the staff of a property.
      *
      * For managers of the property and administrators.
@@ -1293,8 +1372,9 @@ public final class PropertiesApi {
      * Get the sums of a period.
      *
      * Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
-     * last year. A night counts on its date. Any other line of a folio, and any correction of a closed day, counts
-     * on the business date of its posting. With {@code Accept: text/csv} it is the one table that {@code table} names.
+     * last year. A night counts on its date. Any other line of a folio counts on the business date of its posting.
+     * When a closed night changes, its rooms, guests and room revenue are corrected, and its other revenue and taxes
+     * count on the day of the change. With {@code Accept: text/csv} it is the one table that {@code table} names.
      *
      * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
@@ -1327,9 +1407,28 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get the progress of a change of taxes.
+     *
+     * After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes
+     * has its usual events.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public TaxChange getTaxChange(String hotelId) {
+        return getTaxChange(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public TaxChange getTaxChange(String hotelId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/tax-change", List.of(hotelId), null, null, false), options, TaxChange.class);
+    }
+
+    /**
      * Get the trial balance.
      *
-     * The balances since the first day of the books. Those of {@code deposits} are the prepayments by their rate of VAT.
+     * Revenue and expenses are those of the fiscal year, and earlier ones are in {@code retained_earnings}. The balances
+     * of {@code deposits} are the prepayments by their rate of VAT.
      *
      * Scope: {@code books:read} or {@code hotel:manage}.
      */
@@ -1480,6 +1579,30 @@ public final class PropertiesApi {
     public Invitation inviteStaff(String hotelId, InvitationCreate body, RequestOptions options) {
         return transport.send(
                 new Call("POST", "/v1/properties/{hotel_id}/invitations", List.of(hotelId), null, body, true), options, Invitation.class);
+    }
+
+    /**
+     * List the adjustments by staff.
+     *
+     * Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors,
+     * by date, for at most 732 days.
+     *
+     * Scope: {@code books:read} or {@code hotel:manage}.
+     */
+    public AdjustmentPage listAdjustments(String hotelId, ListAdjustmentsParams params) {
+        return listAdjustments(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public AdjustmentPage listAdjustments(String hotelId, ListAdjustmentsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/adjustments", List.of(hotelId), params, null, false), options,
+                AdjustmentPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Adjustment> listAdjustmentsAll(String hotelId, ListAdjustmentsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/adjustments", List.of(hotelId), params, null, false),
+                Adjustment.class, false);
     }
 
     /**
@@ -2343,6 +2466,34 @@ public final class PropertiesApi {
     }
 
     /**
+     * List the sales without a booking.
+     *
+     * The latest first, including those that were reversed.
+     *
+     * Scope: {@code payments:read} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code hotel:manage}.
+     */
+    public SalePage listSales(String hotelId) {
+        return listSales(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public SalePage listSales(String hotelId, ListSalesParams params) {
+        return listSales(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public SalePage listSales(String hotelId, ListSalesParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/sales", List.of(hotelId), params, null, false), options, SalePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Sale> listSalesAll(String hotelId, ListSalesParams params) {
+        return new Listing<>(
+                transport, new Call("GET", "/v1/properties/{hotel_id}/sales", List.of(hotelId), params, null, false), Sale.class, false);
+    }
+
+    /**
      * List stays by status and room.
      *
      * One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
@@ -2371,6 +2522,39 @@ public final class PropertiesApi {
     public Listing<HotelStay> listStaysAll(String hotelId, ListStaysParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/stays", List.of(hotelId), params, null, false),
                 HotelStay.class, false);
+    }
+
+    /**
+     * List reservations without an invoice.
+     *
+     * Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones,
+     * those that ended before the property was moved to this server, and those of erased guests. The oldest come
+     * first. Call {@code createInvoice} for each payer; after an erasure, without a {@code buyer}. The list is empty while
+     * invoices are turned off.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ReservationPage listUninvoicedReservations(String hotelId) {
+        return listUninvoicedReservations(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listUninvoicedReservations(String hotelId, ListUninvoicedReservationsParams params) {
+        return listUninvoicedReservations(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listUninvoicedReservations(String hotelId, ListUninvoicedReservationsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/uninvoiced-reservations", List.of(hotelId), params, null, false),
+                options, ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listUninvoicedReservationsAll(String hotelId, ListUninvoicedReservationsParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/uninvoiced-reservations", List.of(hotelId), params, null, false),
+                Reservation.class, false);
     }
 
     /**
@@ -2599,6 +2783,25 @@ public final class PropertiesApi {
     }
 
     /**
+     * Reverse a sale without a booking.
+     *
+     * Takes back all its lines and its payment on the present business day. Staff returns any money by hand.
+     * Repeating it changes nothing.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public Sale reverseSale(String hotelId, Integer saleNumber, SaleReverse body) {
+        return reverseSale(hotelId, saleNumber, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Sale reverseSale(String hotelId, Integer saleNumber, SaleReverse body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/sales/{sale_number}/reverse", List.of(hotelId, saleNumber), null, body, true),
+                options, Sale.class);
+    }
+
+    /**
      * Take back an invitation.
      *
      * Without effect if there is none.
@@ -2690,6 +2893,25 @@ public final class PropertiesApi {
     }
 
     /**
+     * Set the name of a colleague.
+     *
+     * All postings of this user at the property show it. It begins as the name of the account, does not follow
+     * changes of the account, and is kept for as long as invoices are. The user can be one of another server, whose
+     * postings were imported. A name that a colleague has gets a number, as in {@code Ada King(2)}.
+     *
+     * Scope: {@code staff:write}.
+     */
+    public void setStaffName(String hotelId, String userId, StaffNameCreate body) {
+        setStaffName(hotelId, userId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void setStaffName(String hotelId, String userId, StaffNameCreate body, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("PUT", "/v1/properties/{hotel_id}/staff/{user_id}/name", List.of(hotelId, userId), null, body, false), options);
+    }
+
+    /**
      * Set a hotel's Stripe account.
      *
      * New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
@@ -2730,17 +2952,25 @@ public final class PropertiesApi {
     /**
      * Change a property.
      *
-     * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+     * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
+     * taxes also apply to the open nights and extras of existing reservations, within about a minute: see
+     * {@code getTaxChange}.
      *
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public Property update(String hotelId, PropertyUpdate body) {
-        return update(hotelId, body, RequestOptions.NONE);
+        return update(hotelId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Property update(String hotelId, PropertyUpdate body, UpdatePropertyParams params) {
+        return update(hotelId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Property update(String hotelId, PropertyUpdate body, RequestOptions options) {
-        return transport.send(new Call("PATCH", "/v1/properties/{hotel_id}", List.of(hotelId), null, body, false), options, Property.class);
+    public Property update(String hotelId, PropertyUpdate body, UpdatePropertyParams params, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}", List.of(hotelId), params, body, false), options, Property.class);
     }
 
     /**
@@ -2802,7 +3032,7 @@ public final class PropertiesApi {
     /**
      * Change an extra.
      *
-     * With another name it gets another id. Reservations keep the price that they have booked.
+     * It keeps its id under another name. Reservations keep the price that they have booked.
      *
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */

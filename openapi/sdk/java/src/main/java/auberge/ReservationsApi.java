@@ -322,6 +322,28 @@ public final class ReservationsApi {
     }
 
     /**
+     * Correct an amount of a portal or a former system.
+     *
+     * Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be
+     * paid back. A {@code fee} or a {@code collected} amount closes the task {@code portal_amount}, and stands until the portal states
+     * another. No card is charged or refunded. A reservation without such an amount gets 409. For the money of a
+     * former system, people need a recent sign-in. Repeating it changes nothing. {@code If-Match} and {@code ETag} have the
+     * version of the reservation.
+     *
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
+     */
+    public Folio correctExternalAmount(String reservationId, ExternalAmountCorrect body) {
+        return correctExternalAmount(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio correctExternalAmount(String reservationId, ExternalAmountCorrect body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/reservations/{reservation_id}/correct-external-amount", List.of(reservationId), null, body, true),
+                options, Folio.class);
+    }
+
+    /**
      * Create a reservation.
      *
      * Holds the rooms for 15 minutes at the price of the offer. {@code payment.awaits} names the step that confirms it. A
@@ -968,9 +990,9 @@ public final class ReservationsApi {
     /**
      * Undo a check-out.
      *
-     * Allowed until the hotel's day ends ({@code day_end_time}). The guest is checked in again. Nights that an early
-     * departure released are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and nothing
-     * changes.
+     * Allowed until the hotel's day ends ({@code day_end_time}). The guest is checked in again, or expected if there was
+     * no check-in. Nights that an early departure released are taken again if they are free; otherwise 409
+     * {@code sold-out} with the {@code night}, and nothing changes.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */

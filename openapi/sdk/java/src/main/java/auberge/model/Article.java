@@ -11,6 +11,8 @@ public final class Article {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("liability") private Liability liability;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("tax") private ExtraTax tax;
@@ -29,7 +31,8 @@ public final class Article {
     }
 
     /**
-     * Its id, by which it is posted to a folio like an extra. It changes with the name.
+     * Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+     * stored item with the same name, or else a new one.
      */
     public String id() {
         return id;
@@ -38,6 +41,20 @@ public final class Article {
     /** Sets {@link #id()}. */
     public Article id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+     * can be posted with any amount.
+     */
+    public Liability liability() {
+        return liability;
+    }
+
+    /** Sets {@link #liability()}. */
+    public Article liability(Liability liability) {
+        this.liability = liability;
         return this;
     }
 

@@ -9,6 +9,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ArticleCreate {
     @JsonProperty("amount") private long amount;
 
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("liability") private Liability liability;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("tax") private ExtraTax tax;
@@ -23,6 +27,34 @@ public final class ArticleCreate {
     /** Sets {@link #amount()}. */
     public ArticleCreate amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * Its id, by which it is posted to a folio like an extra. Send it again with a new name. Absent: that of the
+     * stored item with the same name, or else a new one.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ArticleCreate id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
+     * can be posted with any amount.
+     */
+    public Liability liability() {
+        return liability;
+    }
+
+    /** Sets {@link #liability()}. */
+    public ArticleCreate liability(Liability liability) {
+        this.liability = liability;
         return this;
     }
 

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class CashDayPerson {
     @JsonProperty("by") private String by;
 
+    @JsonProperty("by_name") private String byName;
+
     @JsonProperty("difference_amount") private long differenceAmount;
 
     @JsonProperty("payout_amount") private long payoutAmount;
@@ -27,6 +29,19 @@ public final class CashDayPerson {
     /** Sets {@link #by()}. */
     public CashDayPerson by(String by) {
         this.by = by;
+        return this;
+    }
+
+    /**
+     * The name that the property keeps for that user.
+     */
+    public String byName() {
+        return byName;
+    }
+
+    /** Sets {@link #byName()}. */
+    public CashDayPerson byName(String byName) {
+        this.byName = byName;
         return this;
     }
 

@@ -17,6 +17,8 @@ public final class CashEntry {
 
     @JsonProperty("by") private String by;
 
+    @JsonProperty("by_name") private String byName;
+
     @JsonProperty("company_id") private String companyId;
 
     @JsonProperty("date") private LocalDate date;
@@ -34,6 +36,8 @@ public final class CashEntry {
     @JsonProperty("reversed_by") private Long reversedBy;
 
     @JsonProperty("reverses") private Long reverses;
+
+    @JsonProperty("sale_number") private Integer saleNumber;
 
     /**
      * In minor units; negative if cash has left the drawer. For a {@code count} it is the difference.
@@ -88,6 +92,19 @@ public final class CashEntry {
     }
 
     /**
+     * The name that the property keeps for that user.
+     */
+    public String byName() {
+        return byName;
+    }
+
+    /** Sets {@link #byName()}. */
+    public CashEntry byName(String byName) {
+        this.byName = byName;
+        return this;
+    }
+
+    /**
      * The company of a payment or a refund.
      */
     public String companyId() {
@@ -128,8 +145,8 @@ public final class CashEntry {
 
     /**
      * The kind of an entry: {@code cash_in} is the opening float or other cash from the safe, {@code cash_out} goes to the safe
-     * or the bank, and a {@code payout} is an expense. A {@code payment} or a {@code refund} follows that of a reservation or a
-     * company.
+     * or the bank, a {@code payout} is an expense, and a {@code tip_payout} gives tips to staff. A {@code payment} or a {@code refund}
+     * follows that of a reservation, a company or a sale.
      */
     public CashEntryKind kind() {
         return kind;
@@ -203,6 +220,19 @@ public final class CashEntry {
     /** Sets {@link #reverses()}. */
     public CashEntry reverses(long reverses) {
         this.reverses = reverses;
+        return this;
+    }
+
+    /**
+     * The sale of a payment.
+     */
+    public Integer saleNumber() {
+        return saleNumber;
+    }
+
+    /** Sets {@link #saleNumber()}. */
+    public CashEntry saleNumber(int saleNumber) {
+        this.saleNumber = saleNumber;
         return this;
     }
 }

@@ -27,7 +27,7 @@ public final class CashEntryCreate {
     }
 
     /**
-     * {@code cash_in}, {@code cash_out}, {@code payout} or {@code count}.
+     * {@code cash_in}, {@code cash_out}, {@code payout}, {@code tip_payout} or {@code count}.
      */
     public CashEntryKind kind() {
         return kind;

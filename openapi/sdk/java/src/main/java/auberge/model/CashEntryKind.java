@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * The kind of an entry: {@code cash_in} is the opening float or other cash from the safe, {@code cash_out} goes to the safe
- * or the bank, and a {@code payout} is an expense. A {@code payment} or a {@code refund} follows that of a reservation or a
- * company.
+ * or the bank, a {@code payout} is an expense, and a {@code tip_payout} gives tips to staff. A {@code payment} or a {@code refund}
+ * follows that of a reservation, a company or a sale.
  */
 public enum CashEntryKind {
     CASH_IN("cash_in"),
@@ -17,6 +17,7 @@ public enum CashEntryKind {
     REVERSAL("reversal"),
     PAYMENT("payment"),
     REFUND("refund"),
+    TIP_PAYOUT("tip_payout"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -10,6 +10,8 @@ import java.util.List;
 public final class ChannelReservation {
     @JsonProperty("cancellation_fee") private Money cancellationFee;
 
+    @JsonProperty("collected") private Money collected;
+
     @JsonProperty("commission") private Money commission;
 
     @JsonProperty("guest") private ChannelGuest guest;
@@ -29,8 +31,8 @@ public final class ChannelReservation {
     @JsonProperty("virtual_card") private Boolean virtualCard;
 
     /**
-     * The fee for all rooms that are cancelled or dropped so far. Without it, the hotel keeps the money that it or
-     * the portal has received, as far as the rate plan's policy allows.
+     * The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
+     * the rate plan's policy has one.
      */
     public Money cancellationFee() {
         return cancellationFee;
@@ -43,7 +45,21 @@ public final class ChannelReservation {
     }
 
     /**
-     * The portal's commission, for reports.
+     * The amount that the portal collects, if it is not the total. It overrides {@code paid_at_channel}, and the guest
+     * pays the rest.
+     */
+    public Money collected() {
+        return collected;
+    }
+
+    /** Sets {@link #collected()}. */
+    public ChannelReservation collected(Money collected) {
+        this.collected = collected;
+        return this;
+    }
+
+    /**
+     * The portal's commission. It is credited to the portal's account.
      */
     public Money commission() {
         return commission;

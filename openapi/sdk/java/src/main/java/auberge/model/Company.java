@@ -20,6 +20,8 @@ public final class Company {
 
     @JsonProperty("country") private String country;
 
+    @JsonProperty("debtor_number") private Integer debtorNumber;
+
     @JsonProperty("email") private String email;
 
     @JsonProperty("hotel_id") private String hotelId;
@@ -122,6 +124,20 @@ public final class Company {
     /** Sets {@link #country()}. */
     public Company country(String country) {
         this.country = country;
+        return this;
+    }
+
+    /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+     * 10001.
+     */
+    public Integer debtorNumber() {
+        return debtorNumber;
+    }
+
+    /** Sets {@link #debtorNumber()}. */
+    public Company debtorNumber(int debtorNumber) {
+        this.debtorNumber = debtorNumber;
         return this;
     }
 

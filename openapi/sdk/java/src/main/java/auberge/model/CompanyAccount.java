@@ -19,6 +19,10 @@ public final class CompanyAccount {
 
     @JsonProperty("uninvoiced_total") private Balance uninvoicedTotal;
 
+    @JsonProperty("unsettled_reservations") private List<CompanyReservationItem> unsettledReservations;
+
+    @JsonProperty("unsettled_total") private Balance unsettledTotal;
+
     /**
      * Its open items by age.
      */
@@ -81,6 +85,32 @@ public final class CompanyAccount {
     /** Sets {@link #uninvoicedTotal()}. */
     public CompanyAccount uninvoicedTotal(Balance uninvoicedTotal) {
         this.uninvoicedTotal = uninvoicedTotal;
+        return this;
+    }
+
+    /**
+     * The reservations with a collected amount or commission that no settlement has; the 1,000 that end first.
+     */
+    public List<CompanyReservationItem> unsettledReservations() {
+        return unsettledReservations;
+    }
+
+    /** Sets {@link #unsettledReservations()}. */
+    public CompanyAccount unsettledReservations(List<CompanyReservationItem> unsettledReservations) {
+        this.unsettledReservations = unsettledReservations;
+        return this;
+    }
+
+    /**
+     * The collected amounts less the commission of all such reservations, also of stays to come.
+     */
+    public Balance unsettledTotal() {
+        return unsettledTotal;
+    }
+
+    /** Sets {@link #unsettledTotal()}. */
+    public CompanyAccount unsettledTotal(Balance unsettledTotal) {
+        this.unsettledTotal = unsettledTotal;
         return this;
     }
 }

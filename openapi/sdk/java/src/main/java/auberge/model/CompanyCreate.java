@@ -20,6 +20,8 @@ public final class CompanyCreate {
 
     @JsonProperty("country") private String country;
 
+    @JsonProperty("debtor_number") private Integer debtorNumber;
+
     @JsonProperty("email") private String email;
 
     @JsonProperty("kind") private CompanyKind kind;
@@ -118,6 +120,20 @@ public final class CompanyCreate {
     /** Sets {@link #country()}. */
     public CompanyCreate country(String country) {
         this.country = country;
+        return this;
+    }
+
+    /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+     * 10001.
+     */
+    public Integer debtorNumber() {
+        return debtorNumber;
+    }
+
+    /** Sets {@link #debtorNumber()}. */
+    public CompanyCreate debtorNumber(int debtorNumber) {
+        this.debtorNumber = debtorNumber;
         return this;
     }
 

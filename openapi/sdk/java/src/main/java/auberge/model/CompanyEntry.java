@@ -29,7 +29,7 @@ public final class CompanyEntry {
 
     @JsonProperty("kind") private CompanyEntryKind kind;
 
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("number") private long number;
 
@@ -38,6 +38,8 @@ public final class CompanyEntry {
     @JsonProperty("reason") private String reason;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("reservations") private List<CompanyReservationItem> reservations;
 
     @JsonProperty("value_date") private LocalDate valueDate;
 
@@ -176,12 +178,12 @@ public final class CompanyEntry {
     /**
      * How a payment was made.
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public CompanyEntry method(PaymentMethodCode method) {
+    public CompanyEntry method(String method) {
         this.method = method;
         return this;
     }
@@ -235,6 +237,19 @@ public final class CompanyEntry {
     /** Sets {@link #reference()}. */
     public CompanyEntry reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The reservations of a settlement.
+     */
+    public List<CompanyReservationItem> reservations() {
+        return reservations;
+    }
+
+    /** Sets {@link #reservations()}. */
+    public CompanyEntry reservations(List<CompanyReservationItem> reservations) {
+        this.reservations = reservations;
         return this;
     }
 

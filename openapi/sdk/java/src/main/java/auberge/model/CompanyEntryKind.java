@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * The kind of an entry. A {@code refund} pays out credit. A {@code credit_note} cancels an invoice, a {@code reversal} a payment,
- * a {@code refund_reversal} a refund, and a {@code write_off_reversal} a write-off.
+ * a {@code refund_reversal} a refund, a {@code write_off_reversal} a write-off, and a {@code settlement_reversal} a settlement.
  */
 public enum CompanyEntryKind {
     INVOICE("invoice"),
@@ -17,6 +17,8 @@ public enum CompanyEntryKind {
     REFUND_REVERSAL("refund_reversal"),
     WRITE_OFF("write_off"),
     WRITE_OFF_REVERSAL("write_off_reversal"),
+    SETTLEMENT("settlement"),
+    SETTLEMENT_REVERSAL("settlement_reversal"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -13,7 +13,7 @@ public final class CompanyPaymentCreate {
 
     @JsonProperty("invoice_ids") private List<String> invoiceIds;
 
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("pay_out") private Boolean payOut;
 
@@ -49,14 +49,14 @@ public final class CompanyPaymentCreate {
     }
 
     /**
-     * By default {@code bank_transfer}; not {@code card}.
+     * {@code bank_transfer} by default, {@code cash}, {@code card_terminal}, or the id of one of the property's {@code payment_methods}.
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public CompanyPaymentCreate method(PaymentMethodCode method) {
+    public CompanyPaymentCreate method(String method) {
         this.method = method;
         return this;
     }

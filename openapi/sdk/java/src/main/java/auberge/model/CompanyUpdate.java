@@ -21,6 +21,8 @@ public final class CompanyUpdate {
 
     @JsonProperty("country") private String country;
 
+    @JsonProperty("debtor_number") private Optional<Integer> debtorNumber;
+
     @JsonProperty("email") private Optional<String> email;
 
     @JsonProperty("kind") private CompanyKind kind;
@@ -89,6 +91,15 @@ public final class CompanyUpdate {
      */
     public CompanyUpdate country(String country) {
         this.country = country;
+        return this;
+    }
+
+    /**
+     * Its account in DATEV batches. Absent: it keeps its number, and a new company gets the first free one from
+     * 10001.
+     */
+    public CompanyUpdate debtorNumber(Integer debtorNumber) {
+        this.debtorNumber = Optional.ofNullable(debtorNumber);
         return this;
     }
 

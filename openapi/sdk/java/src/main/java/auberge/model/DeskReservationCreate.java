@@ -44,7 +44,8 @@ public final class DeskReservationCreate {
     @JsonProperty("stays") private List<StayCreate> stays;
 
     /**
-     * The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+     * The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs
+     * {@code refunds:write}.
      */
     public Money agreedPrice() {
         return agreedPrice;

@@ -73,7 +73,7 @@ public final class EventObject {
 
     @JsonProperty("merged_into_id") private String mergedIntoId;
 
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("missing_since") private Instant missingSince;
 
@@ -111,6 +111,8 @@ public final class EventObject {
 
     @JsonProperty("rooms") private Integer rooms;
 
+    @JsonProperty("sale_number") private Integer saleNumber;
+
     @JsonProperty("status") private String status;
 
     @JsonProperty("stays") private List<EventStay> stays;
@@ -135,7 +137,7 @@ public final class EventObject {
     }
 
     /**
-     * The amount of a payment or refund.
+     * The amount of a payment, a refund or a sale.
      */
     public Money amount() {
         return amount;
@@ -434,9 +436,8 @@ public final class EventObject {
     }
 
     /**
-     * The id of the resource; absent for {@code folio}, {@code company_payment}, {@code business_day}, {@code availability}, {@code rates}
-     * and
-     * {@code feed}.
+     * The id of the resource; absent for {@code folio}, {@code company_payment}, {@code sale}, {@code business_day}, {@code availability},
+     * {@code rates} and {@code feed}.
      */
     public String id() {
         return id;
@@ -490,7 +491,7 @@ public final class EventObject {
     /**
      * Of an invoice: {@code invoice} or {@code credit_note}. Of a {@code company_payment}: {@code payment}, {@code reversal}, {@code
      * refund},
-     * {@code refund_reversal}, {@code write_off} or {@code write_off_reversal}.
+     * {@code refund_reversal}, {@code write_off}, {@code write_off_reversal}, {@code settlement} or {@code settlement_reversal}.
      */
     public String kind() {
         return kind;
@@ -531,12 +532,12 @@ public final class EventObject {
     /**
      * How a payment is made.
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public EventObject method(PaymentMethodCode method) {
+    public EventObject method(String method) {
         this.method = method;
         return this;
     }
@@ -583,9 +584,9 @@ public final class EventObject {
     /**
      * The kind of object: {@code reservation}, {@code stay}, {@code folio}, {@code invoice}, {@code payment}, {@code refund}, {@code
      * guest}, {@code room}, {@code block},
-     * {@code availability}, {@code rates}, {@code hotel}, {@code user}, {@code company}, {@code company_payment}, {@code business_day},
-     * {@code webhook_endpoint} or
-     * {@code feed}.
+     * {@code availability}, {@code rates}, {@code hotel}, {@code user}, {@code company}, {@code company_payment}, {@code sale}, {@code
+     * business_day},
+     * {@code webhook_endpoint} or {@code feed}.
      */
     public String object() {
         return object;
@@ -776,6 +777,19 @@ public final class EventObject {
     /** Sets {@link #rooms()}. */
     public EventObject rooms(int rooms) {
         this.rooms = rooms;
+        return this;
+    }
+
+    /**
+     * The number of a {@code sale}.
+     */
+    public Integer saleNumber() {
+        return saleNumber;
+    }
+
+    /** Sets {@link #saleNumber()}. */
+    public EventObject saleNumber(int saleNumber) {
+        this.saleNumber = saleNumber;
         return this;
     }
 

@@ -23,6 +23,8 @@ public final class ExportedAccount {
 
     @JsonProperty("pending_email") private String pendingEmail;
 
+    @JsonProperty("staff_names") private List<String> staffNames;
+
     @JsonProperty("two_step") private boolean twoStep;
 
     /**
@@ -113,6 +115,20 @@ public final class ExportedAccount {
     /** Sets {@link #pendingEmail()}. */
     public ExportedAccount pendingEmail(String pendingEmail) {
         this.pendingEmail = pendingEmail;
+        return this;
+    }
+
+    /**
+     * The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are
+     * kept
+     */
+    public List<String> staffNames() {
+        return staffNames;
+    }
+
+    /** Sets {@link #staffNames()}. */
+    public ExportedAccount staffNames(List<String> staffNames) {
+        this.staffNames = staffNames;
         return this;
     }
 

@@ -21,7 +21,7 @@ public final class ExportedPayment {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("method_name") private String methodName;
 
@@ -116,12 +116,12 @@ public final class ExportedPayment {
     /**
      * How it was paid
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public ExportedPayment method(PaymentMethodCode method) {
+    public ExportedPayment method(String method) {
         this.method = method;
         return this;
     }

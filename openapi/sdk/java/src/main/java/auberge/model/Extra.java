@@ -53,7 +53,7 @@ public final class Extra {
     }
 
     /**
-     * Its id. It changes with the name.
+     * Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
      */
     public String id() {
         return id;

@@ -13,6 +13,8 @@ public final class ExtraCreate {
 
     @JsonProperty("compulsory") private Boolean compulsory;
 
+    @JsonProperty("id") private String id;
+
     @JsonProperty("max_quantity") private Integer maxQuantity;
 
     @JsonProperty("name") private String name;
@@ -47,6 +49,19 @@ public final class ExtraCreate {
     /** Sets {@link #compulsory()}. */
     public ExtraCreate compulsory(boolean compulsory) {
         this.compulsory = compulsory;
+        return this;
+    }
+
+    /**
+     * Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ExtraCreate id(String id) {
+        this.id = id;
         return this;
     }
 

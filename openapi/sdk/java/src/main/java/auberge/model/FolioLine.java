@@ -22,6 +22,8 @@ public final class FolioLine {
 
     @JsonProperty("kind") private FolioLineKind kind;
 
+    @JsonProperty("liability") private Liability liability;
+
     @JsonProperty("moved_from") private Integer movedFrom;
 
     @JsonProperty("net_amount") private long netAmount;
@@ -133,6 +135,19 @@ public final class FolioLine {
     /** Sets {@link #kind()}. */
     public FolioLine kind(FolioLineKind kind) {
         this.kind = kind;
+        return this;
+    }
+
+    /**
+     * Of a gift voucher or a tip, which is no revenue.
+     */
+    public Liability liability() {
+        return liability;
+    }
+
+    /** Sets {@link #liability()}. */
+    public FolioLine liability(Liability liability) {
+        this.liability = liability;
         return this;
     }
 

@@ -36,7 +36,7 @@ public final class FolioLineCreate {
     @JsonProperty("tax_percent") private Double taxPercent;
 
     /**
-     * With its tax, in minor units.
+     * With its tax, in minor units. With {@code extra_id}, only for an article that is a {@code liability}, such as a tip.
      */
     public Long amount() {
         return amount;

@@ -12,11 +12,17 @@ public final class HistoryEntry {
 
     @JsonProperty("by") private String by;
 
+    @JsonProperty("by_name") private String byName;
+
+    @JsonProperty("list_total") private Balance listTotal;
+
     @JsonProperty("sent_message") private ReservationMessage sentMessage;
 
     @JsonProperty("stay_id") private String stayId;
 
     @JsonProperty("text") private String text;
+
+    @JsonProperty("total") private Balance total;
 
     @JsonProperty("what") private String what;
 
@@ -44,6 +50,32 @@ public final class HistoryEntry {
     /** Sets {@link #by()}. */
     public HistoryEntry by(String by) {
         this.by = by;
+        return this;
+    }
+
+    /**
+     * The name that the property keeps for that user.
+     */
+    public String byName() {
+        return byName;
+    }
+
+    /** Sets {@link #byName()}. */
+    public HistoryEntry byName(String byName) {
+        this.byName = byName;
+        return this;
+    }
+
+    /**
+     * The total that the reservation would have had without that agreement.
+     */
+    public Balance listTotal() {
+        return listTotal;
+    }
+
+    /** Sets {@link #listTotal()}. */
+    public HistoryEntry listTotal(Balance listTotal) {
+        this.listTotal = listTotal;
         return this;
     }
 
@@ -87,8 +119,21 @@ public final class HistoryEntry {
     }
 
     /**
+     * The total that staff has agreed.
+     */
+    public Balance total() {
+        return total;
+    }
+
+    /** Sets {@link #total()}. */
+    public HistoryEntry total(Balance total) {
+        this.total = total;
+        return this;
+    }
+
+    /**
      * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code message} for an email of staff;
-     * {@code restrictions_overridden}, {@code line_posted}, {@code line_moved} and {@code line_split}.
+     * {@code restrictions_overridden}, {@code price_agreed}, {@code line_posted}, {@code line_moved} and {@code line_split}.
      */
     public String what() {
         return what;

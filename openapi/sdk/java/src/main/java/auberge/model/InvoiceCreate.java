@@ -21,7 +21,8 @@ public final class InvoiceCreate {
     @JsonProperty("payment_days") private Integer paymentDays;
 
     /**
-     * The company or person that it is addressed to.
+     * The company or person that it is addressed to. Without one it is {@code simplified}, which is also possible after an
+     * erasure.
      */
     public Buyer buyer() {
         return buyer;

@@ -23,6 +23,8 @@ public final class JournalEntry {
 
     @JsonProperty("reservation_id") private String reservationId;
 
+    @JsonProperty("sale_number") private Integer saleNumber;
+
     /**
      * The currency of its amounts (ISO 4217).
      */
@@ -111,6 +113,19 @@ public final class JournalEntry {
     /** Sets {@link #reservationId()}. */
     public JournalEntry reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * The sale without a booking that it comes from.
+     */
+    public Integer saleNumber() {
+        return saleNumber;
+    }
+
+    /** Sets {@link #saleNumber()}. */
+    public JournalEntry saleNumber(int saleNumber) {
+        this.saleNumber = saleNumber;
         return this;
     }
 }

@@ -15,8 +15,6 @@ public final class JournalPosting {
 
     @JsonProperty("company_id") private String companyId;
 
-    @JsonProperty("portal") private String portal;
-
     @JsonProperty("tax_percent") private Double taxPercent;
 
     /**
@@ -59,7 +57,7 @@ public final class JournalPosting {
     }
 
     /**
-     * With the accounts {@code companies} and {@code agents}.
+     * With the account {@code companies}, which includes portals and agents.
      */
     public String companyId() {
         return companyId;
@@ -68,19 +66,6 @@ public final class JournalPosting {
     /** Sets {@link #companyId()}. */
     public JournalPosting companyId(String companyId) {
         this.companyId = companyId;
-        return this;
-    }
-
-    /**
-     * With the account {@code portals}: the name of the portal.
-     */
-    public String portal() {
-        return portal;
-    }
-
-    /** Sets {@link #portal()}. */
-    public JournalPosting portal(String portal) {
-        this.portal = portal;
         return this;
     }
 

@@ -16,8 +16,6 @@ public final class LedgerBalance {
 
     @JsonProperty("company_name") private String companyName;
 
-    @JsonProperty("portal") private String portal;
-
     @JsonProperty("reservation_id") private String reservationId;
 
     /**
@@ -47,7 +45,7 @@ public final class LedgerBalance {
     }
 
     /**
-     * In the ledgers {@code companies} and {@code agents}.
+     * In the ledger {@code companies}, which includes portals and agents.
      */
     public String companyId() {
         return companyId;
@@ -69,19 +67,6 @@ public final class LedgerBalance {
     /** Sets {@link #companyName()}. */
     public LedgerBalance companyName(String companyName) {
         this.companyName = companyName;
-        return this;
-    }
-
-    /**
-     * In the ledger {@code portals}: the name of the portal.
-     */
-    public String portal() {
-        return portal;
-    }
-
-    /** Sets {@link #portal()}. */
-    public LedgerBalance portal(String portal) {
-        this.portal = portal;
         return this;
     }
 

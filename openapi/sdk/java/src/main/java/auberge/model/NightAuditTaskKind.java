@@ -19,6 +19,9 @@ public enum NightAuditTaskKind {
     DISPUTE("dispute"),
     OUTDATED_INVOICE("outdated_invoice"),
     UNEXPLAINED_REFUND("unexplained_refund"),
+    PORTAL_AMOUNT("portal_amount"),
+    VIRTUAL_CARD("virtual_card"),
+    MISSING_INVOICE("missing_invoice"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

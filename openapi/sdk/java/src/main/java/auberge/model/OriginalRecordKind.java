@@ -15,6 +15,7 @@ public enum OriginalRecordKind {
     RESERVATION("reservation"),
     ACCOUNT_ENTRY("account_entry"),
     CASH_ENTRY("cash_entry"),
+    SALE("sale"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

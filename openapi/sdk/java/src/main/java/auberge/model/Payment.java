@@ -30,7 +30,7 @@ public final class Payment {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("method_name") private String methodName;
 
@@ -191,14 +191,15 @@ public final class Payment {
     }
 
     /**
-     * How it is paid.
+     * How it is paid: {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer}, {@code moved_credit}, or the id of one of
+     * the property's {@code payment_methods}.
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public Payment method(PaymentMethodCode method) {
+    public Payment method(String method) {
         this.method = method;
         return this;
     }

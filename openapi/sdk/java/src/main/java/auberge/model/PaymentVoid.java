@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * Why a payment is voided.
  */
 public final class PaymentVoid {
-    @JsonProperty("payment_method") private PaymentMethodCode paymentMethod;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reason") private String reason;
 
@@ -15,12 +15,12 @@ public final class PaymentVoid {
      * The right method, if only that was wrong: not {@code card}. A new payment with the same amount, payer, invoice and
      * value date then takes this one's place, and gets a receipt of its own.
      */
-    public PaymentMethodCode paymentMethod() {
+    public String paymentMethod() {
         return paymentMethod;
     }
 
     /** Sets {@link #paymentMethod()}. */
-    public PaymentVoid paymentMethod(PaymentMethodCode paymentMethod) {
+    public PaymentVoid paymentMethod(String paymentMethod) {
         this.paymentMethod = paymentMethod;
         return this;
     }

@@ -9,6 +9,8 @@ import java.util.List;
  * A property.
  */
 public final class Property {
+    @JsonProperty("absorbs_tax_changes") private boolean absorbsTaxChanges;
+
     @JsonProperty("accounting") private Accounting accounting;
 
     @JsonProperty("active") private boolean active;
@@ -24,6 +26,8 @@ public final class Property {
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
 
     @JsonProperty("cash_payments") private CashPayments cashPayments;
+
+    @JsonProperty("cash_step_amount") private Long cashStepAmount;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -61,6 +65,8 @@ public final class Property {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment_methods") private List<NamedMethod> paymentMethods;
+
     @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
 
     @JsonProperty("phone") private String phone;
@@ -83,6 +89,8 @@ public final class Property {
 
     @JsonProperty("stars") private int stars;
 
+    @JsonProperty("tax_change") private TaxChangePreview taxChange;
+
     @JsonProperty("taxes") private List<TaxRule> taxes;
 
     @JsonProperty("time_zone") private String timeZone;
@@ -100,6 +108,20 @@ public final class Property {
     @JsonProperty("vat_on_fees") private boolean vatOnFees;
 
     @JsonProperty("warnings") private List<PropertyWarning> warnings;
+
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+     * instead.
+     */
+    public boolean absorbsTaxChanges() {
+        return absorbsTaxChanges;
+    }
+
+    /** Sets {@link #absorbsTaxChanges()}. */
+    public Property absorbsTaxChanges(boolean absorbsTaxChanges) {
+        this.absorbsTaxChanges = absorbsTaxChanges;
+        return this;
+    }
 
     /**
      * The numbers of the journal's accounts, and the details for DATEV.
@@ -203,6 +225,20 @@ public final class Property {
     /** Sets {@link #cashPayments()}. */
     public Property cashPayments(CashPayments cashPayments) {
         this.cashPayments = cashPayments;
+        return this;
+    }
+
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+     * is not rounded.
+     */
+    public Long cashStepAmount() {
+        return cashStepAmount;
+    }
+
+    /** Sets {@link #cashStepAmount()}. */
+    public Property cashStepAmount(long cashStepAmount) {
+        this.cashStepAmount = cashStepAmount;
         return this;
     }
 
@@ -443,6 +479,20 @@ public final class Property {
     }
 
     /**
+     * The payment methods that it takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}. Omitted if there are
+     * none.
+     */
+    public List<NamedMethod> paymentMethods() {
+        return paymentMethods;
+    }
+
+    /** Sets {@link #paymentMethods()}. */
+    public Property paymentMethods(List<NamedMethod> paymentMethods) {
+        this.paymentMethods = paymentMethods;
+        return this;
+    }
+
+    /**
      * The payment terms that rate plans can choose by name.
      */
     public List<NamedPaymentRule> paymentTerms() {
@@ -582,6 +632,19 @@ public final class Property {
     /** Sets {@link #stars()}. */
     public Property stars(int stars) {
         this.stars = stars;
+        return this;
+    }
+
+    /**
+     * Only in the response to a change with {@code dry_run}.
+     */
+    public TaxChangePreview taxChange() {
+        return taxChange;
+    }
+
+    /** Sets {@link #taxChange()}. */
+    public Property taxChange(TaxChangePreview taxChange) {
+        this.taxChange = taxChange;
         return this;
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
  * A property, with the members of an import line.
  */
 public final class PropertyCreate {
+    @JsonProperty("absorbs_tax_changes") private Boolean absorbsTaxChanges;
+
     @JsonProperty("accounting") private Accounting accounting;
 
     @JsonProperty("active") private Boolean active;
@@ -23,6 +25,8 @@ public final class PropertyCreate {
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
 
     @JsonProperty("cash_payments") private CashPayments cashPayments;
+
+    @JsonProperty("cash_step_amount") private Long cashStepAmount;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -57,6 +61,8 @@ public final class PropertyCreate {
     @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
 
     @JsonProperty("name") private String name;
+
+    @JsonProperty("payment_methods") private List<NamedMethod> paymentMethods;
 
     @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
 
@@ -93,6 +99,20 @@ public final class PropertyCreate {
     @JsonProperty("vat_id") private String vatId;
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
+
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+     * instead. An import that lacks it keeps the stored value.
+     */
+    public Boolean absorbsTaxChanges() {
+        return absorbsTaxChanges;
+    }
+
+    /** Sets {@link #absorbsTaxChanges()}. */
+    public PropertyCreate absorbsTaxChanges(boolean absorbsTaxChanges) {
+        this.absorbsTaxChanges = absorbsTaxChanges;
+        return this;
+    }
 
     /**
      * The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
@@ -199,6 +219,20 @@ public final class PropertyCreate {
     /** Sets {@link #cashPayments()}. */
     public PropertyCreate cashPayments(CashPayments cashPayments) {
         this.cashPayments = cashPayments;
+        return this;
+    }
+
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+     * is not rounded. An import that lacks it keeps the stored value.
+     */
+    public Long cashStepAmount() {
+        return cashStepAmount;
+    }
+
+    /** Sets {@link #cashStepAmount()}. */
+    public PropertyCreate cashStepAmount(long cashStepAmount) {
+        this.cashStepAmount = cashStepAmount;
         return this;
     }
 
@@ -426,6 +460,20 @@ public final class PropertyCreate {
     /** Sets {@link #name()}. */
     public PropertyCreate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment methods that it takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}. Omitted if there are
+     * none. An import that lacks it keeps the stored value.
+     */
+    public List<NamedMethod> paymentMethods() {
+        return paymentMethods;
+    }
+
+    /** Sets {@link #paymentMethods()}. */
+    public PropertyCreate paymentMethods(List<NamedMethod> paymentMethods) {
+        this.paymentMethods = paymentMethods;
         return this;
     }
 

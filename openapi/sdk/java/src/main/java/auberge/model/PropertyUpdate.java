@@ -9,6 +9,8 @@ import java.util.Optional;
  * Changes. Absent members are unchanged.
  */
 public final class PropertyUpdate {
+    @JsonProperty("absorbs_tax_changes") private Boolean absorbsTaxChanges;
+
     @JsonProperty("accounting") private Optional<Accounting> accounting;
 
     @JsonProperty("active") private Boolean active;
@@ -24,6 +26,8 @@ public final class PropertyUpdate {
     @JsonProperty("card_incidentals_max") private Optional<Long> cardIncidentalsMax;
 
     @JsonProperty("cash_payments") private CashPayments cashPayments;
+
+    @JsonProperty("cash_step_amount") private Optional<Long> cashStepAmount;
 
     @JsonProperty("check_in_time") private String checkInTime;
 
@@ -57,6 +61,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment_methods") private List<NamedMethod> paymentMethods;
+
     @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
 
     @JsonProperty("phone") private Optional<String> phone;
@@ -86,6 +92,15 @@ public final class PropertyUpdate {
     @JsonProperty("vat_id") private Optional<String> vatId;
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
+
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+     * instead.
+     */
+    public PropertyUpdate absorbsTaxChanges(boolean absorbsTaxChanges) {
+        this.absorbsTaxChanges = absorbsTaxChanges;
+        return this;
+    }
 
     /**
      * The numbers of the journal's accounts, and the details for DATEV.
@@ -149,6 +164,15 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate cashPayments(CashPayments cashPayments) {
         this.cashPayments = cashPayments;
+        return this;
+    }
+
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+     * is not rounded.
+     */
+    public PropertyUpdate cashStepAmount(Long cashStepAmount) {
+        this.cashStepAmount = Optional.ofNullable(cashStepAmount);
         return this;
     }
 
@@ -279,6 +303,15 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment methods that it takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}. Omitted if there are
+     * none.
+     */
+    public PropertyUpdate paymentMethods(List<NamedMethod> paymentMethods) {
+        this.paymentMethods = paymentMethods;
         return this;
     }
 

@@ -24,7 +24,7 @@ public final class Refund {
 
     @JsonProperty("settled_otherwise") private String settledOtherwise;
 
-    @JsonProperty("settled_with") private PaymentMethodCode settledWith;
+    @JsonProperty("settled_with") private String settledWith;
 
     @JsonProperty("status") private RefundStatus status;
 
@@ -138,12 +138,12 @@ public final class Refund {
     /**
      * The {@code method} with which it was settled.
      */
-    public PaymentMethodCode settledWith() {
+    public String settledWith() {
         return settledWith;
     }
 
     /** Sets {@link #settledWith()}. */
-    public Refund settledWith(PaymentMethodCode settledWith) {
+    public Refund settledWith(String settledWith) {
         this.settledWith = settledWith;
         return this;
     }

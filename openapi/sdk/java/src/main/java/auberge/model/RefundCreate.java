@@ -14,7 +14,7 @@ public final class RefundCreate {
 
     @JsonProperty("lines") private List<Long> lines;
 
-    @JsonProperty("payment_method") private PaymentMethodCode paymentMethod;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reason") private String reason;
 
@@ -63,12 +63,12 @@ public final class RefundCreate {
      * How staff pays out a payment that the hotel has taken itself or has imported: not {@code card}. By default the
      * payment's own method.
      */
-    public PaymentMethodCode paymentMethod() {
+    public String paymentMethod() {
         return paymentMethod;
     }
 
     /** Sets {@link #paymentMethod()}. */
-    public RefundCreate paymentMethod(PaymentMethodCode paymentMethod) {
+    public RefundCreate paymentMethod(String paymentMethod) {
         this.paymentMethod = paymentMethod;
         return this;
     }

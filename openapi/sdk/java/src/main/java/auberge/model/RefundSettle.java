@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How a guest was paid in another way.
  */
 public final class RefundSettle {
-    @JsonProperty("method") private PaymentMethodCode method;
+    @JsonProperty("method") private String method;
 
     @JsonProperty("note") private String note;
 
@@ -15,12 +15,12 @@ public final class RefundSettle {
      * The way in which the money went out, for the books: not {@code card}. By default that of a payment at the hotel, or
      * else {@code bank_transfer}.
      */
-    public PaymentMethodCode method() {
+    public String method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public RefundSettle method(PaymentMethodCode method) {
+    public RefundSettle method(String method) {
         this.method = method;
         return this;
     }

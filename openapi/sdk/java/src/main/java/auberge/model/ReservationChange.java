@@ -15,7 +15,7 @@ public final class ReservationChange {
 
     /**
      * Only for the hotel, in place of {@code penalty}: the guest pays the old price, and a fee or a discount makes up for
-     * the difference. Tourist taxes follow the new stay.
+     * the difference. Tourist taxes follow the new stay. It needs {@code refunds:write}.
      */
     public Boolean keepPrice() {
         return keepPrice;

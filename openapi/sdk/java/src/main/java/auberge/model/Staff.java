@@ -12,6 +12,8 @@ public final class Staff {
 
     @JsonProperty("members") private List<StaffMember> members;
 
+    @JsonProperty("names") private List<StaffName> names;
+
     /**
      * Invitations that are not accepted yet
      */
@@ -35,6 +37,19 @@ public final class Staff {
     /** Sets {@link #members()}. */
     public Staff members(List<StaffMember> members) {
         this.members = members;
+        return this;
+    }
+
+    /**
+     * The names of the authors of postings, also of those who have left
+     */
+    public List<StaffName> names() {
+        return names;
+    }
+
+    /** Sets {@link #names()}. */
+    public Staff names(List<StaffName> names) {
+        this.names = names;
         return this;
     }
 }

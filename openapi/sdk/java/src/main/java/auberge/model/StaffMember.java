@@ -31,7 +31,7 @@ public final class StaffMember {
     }
 
     /**
-     * The user's name
+     * The name that the property keeps
      */
     public String name() {
         return name;

@@ -122,7 +122,7 @@ public final class TaxRule {
     }
 
     /**
-     * The first night for which it is due.
+     * The first night or day for which it is due.
      */
     public LocalDate validFrom() {
         return validFrom;
@@ -135,7 +135,8 @@ public final class TaxRule {
     }
 
     /**
-     * The last night for which it is due.
+     * The last night or day for which it is due. Extras and articles then have the tax of the same name that begins
+     * on the next day.
      */
     public LocalDate validUntil() {
         return validUntil;

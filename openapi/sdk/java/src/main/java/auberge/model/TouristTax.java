@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 
 /**
  * A tax with an amount for each person and night.
@@ -18,6 +19,10 @@ public final class TouristTax {
     @JsonProperty("max_nights") private Integer maxNights;
 
     @JsonProperty("name") private String name;
+
+    @JsonProperty("valid_from") private LocalDate validFrom;
+
+    @JsonProperty("valid_until") private LocalDate validUntil;
 
     /**
      * For one person and night, in minor units of the hotel's currency.
@@ -86,7 +91,7 @@ public final class TouristTax {
     }
 
     /**
-     * The name, as shown to guests.
+     * The name, as shown to guests. Taxes of the same name must be for different nights.
      */
     public String name() {
         return name;
@@ -95,6 +100,32 @@ public final class TouristTax {
     /** Sets {@link #name()}. */
     public TouristTax name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The first night for which it is due.
+     */
+    public LocalDate validFrom() {
+        return validFrom;
+    }
+
+    /** Sets {@link #validFrom()}. */
+    public TouristTax validFrom(LocalDate validFrom) {
+        this.validFrom = validFrom;
+        return this;
+    }
+
+    /**
+     * The last night for which it is due.
+     */
+    public LocalDate validUntil() {
+        return validUntil;
+    }
+
+    /** Sets {@link #validUntil()}. */
+    public TouristTax validUntil(LocalDate validUntil) {
+        this.validUntil = validUntil;
         return this;
     }
 }

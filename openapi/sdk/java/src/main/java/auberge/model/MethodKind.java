@@ -5,19 +5,19 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * How a payment is made: by {@code card} through the bank, or to the hotel directly.
+ * The account of a method's money: a {@code clearing} account of its own, the {@code cash} book, or the liability for gift
+ * vouchers ({@code voucher}).
  */
-public enum PaymentMethodCode {
-    CARD("card"),
+public enum MethodKind {
+    CLEARING("clearing"),
     CASH("cash"),
-    CARD_TERMINAL("card_terminal"),
-    BANK_TRANSFER("bank_transfer"),
+    VOUCHER("voucher"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 
     private final String value;
 
-    PaymentMethodCode(String value) {
+    MethodKind(String value) {
         this.value = value;
     }
 

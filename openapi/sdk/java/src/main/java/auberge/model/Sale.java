@@ -1,0 +1,177 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * A sale without a booking. It was charged and paid in one step.
+ */
+public final class Sale {
+    @JsonProperty("by") private String by;
+
+    @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("lines") private List<SaleLine> lines;
+
+    @JsonProperty("method") private String method;
+
+    @JsonProperty("number") private int number;
+
+    @JsonProperty("paid") private Money paid;
+
+    @JsonProperty("reversal") private SaleReversal reversal;
+
+    @JsonProperty("taxes") private List<FolioTax> taxes;
+
+    @JsonProperty("test") private boolean test;
+
+    @JsonProperty("total") private Money total;
+
+    /**
+     * The user or client that has made it.
+     */
+    public String by() {
+        return by;
+    }
+
+    /** Sets {@link #by()}. */
+    public Sale by(String by) {
+        this.by = by;
+        return this;
+    }
+
+    /**
+     * When it was made.
+     */
+    public Instant createdAt() {
+        return createdAt;
+    }
+
+    /** Sets {@link #createdAt()}. */
+    public Sale createdAt(Instant createdAt) {
+        this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The business date.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public Sale date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * The items that were sold.
+     */
+    public List<SaleLine> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public Sale lines(List<SaleLine> lines) {
+        this.lines = lines;
+        return this;
+    }
+
+    /**
+     * The code of its payment method.
+     */
+    public String method() {
+        return method;
+    }
+
+    /** Sets {@link #method()}. */
+    public Sale method(String method) {
+        this.method = method;
+        return this;
+    }
+
+    /**
+     * From 1, without gaps.
+     */
+    public int number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public Sale number(int number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * The money that was taken. It differs from {@code total} if cash was rounded.
+     */
+    public Money paid() {
+        return paid;
+    }
+
+    /** Sets {@link #paid()}. */
+    public Sale paid(Money paid) {
+        this.paid = paid;
+        return this;
+    }
+
+    /**
+     * Present once it is reversed.
+     */
+    public SaleReversal reversal() {
+        return reversal;
+    }
+
+    /** Sets {@link #reversal()}. */
+    public Sale reversal(SaleReversal reversal) {
+        this.reversal = reversal;
+        return this;
+    }
+
+    /**
+     * The taxes in its lines, by rate.
+     */
+    public List<FolioTax> taxes() {
+        return taxes;
+    }
+
+    /** Sets {@link #taxes()}. */
+    public Sale taxes(List<FolioTax> taxes) {
+        this.taxes = taxes;
+        return this;
+    }
+
+    /**
+     * Whether the server's bank was one for tests.
+     */
+    public boolean test() {
+        return test;
+    }
+
+    /** Sets {@link #test()}. */
+    public Sale test(boolean test) {
+        this.test = test;
+        return this;
+    }
+
+    /**
+     * The sum of its lines.
+     */
+    public Money total() {
+        return total;
+    }
+
+    /** Sets {@link #total()}. */
+    public Sale total(Money total) {
+        this.total = total;
+        return this;
+    }
+}
