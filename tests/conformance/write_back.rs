@@ -47,6 +47,7 @@ impl State {
         let mut hotel = test_support::hotel("river", "Hotel Rzeka", 5);
         hotel["extras"] = json!([{"name": "Parking", "amount": 2_000, "per": "night"}]);
         hotel["articles"] = json!([{"name": "Mineral water", "amount": 350}]);
+        hotel["payment_methods"] = json!([{"name": "MB WAY"}]);
         hotel["promotions"] = json!([{"code": "SPRING", "amount": 500}]);
         let server = TestServer::plan().hotels(vec![hotel]).open().await;
         let (hotel, admin) = (server.hotel_id("river").await, server.admin().await);

@@ -25,7 +25,16 @@ const LASTING_STEPS: [&[&str]; 6] = [
     &["publishReview", "answerReview", "createRefund", "refunded", "createInvoice", "cancelInvoice"],
     &["setStripeAccount", "inviteStaff", "confirmPasswordReset"],
     &["verifyEmail", "checkOut", "createInvoice", "erasePersonalData"],
-    &["createPromotionCode", "mergeGuests", "createGuestNote", "option", "createBlock"],
+    &[
+        "createPromotionCode",
+        "new_taxes",
+        "mergeGuests",
+        "createGuestNote",
+        "option",
+        "createBlock",
+        "sold",
+        "reverseSale",
+    ],
     &["createCompanyInvoice"],
 ];
 /// The rows of these expire within minutes, so they come last.

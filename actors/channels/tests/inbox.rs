@@ -37,6 +37,7 @@ fn deliver(bench: &Bench<Channels>, sender: &str, id: &str, revision: u64) -> Re
         stays: Vec::new(),
         cancellation_fee: None,
         commission: None,
+        collected: None,
         payment: Default::default(),
         tourist_tax: Default::default(),
     };

@@ -163,7 +163,12 @@ impl Model {
                 )
             })
         });
-        let people = Occupancy { nights: stay.length(), guests: guests.into(), children: &[] };
+        let people = Occupancy {
+            check_in: stay.check_in(),
+            nights: stay.length(),
+            guests: guests.into(),
+            children: &[],
+        };
         totals.min().map(|total| total + tourist_tax::added(&hotel.tourist_taxes, people, hotel.currency))
     }
 
@@ -359,6 +364,8 @@ fn any_command() -> impl Strategy<Value = Command> {
                 exempt_below_age: None,
                 nights_max,
                 due,
+                valid_from: None,
+                valid_until: None,
             }
         },
     );

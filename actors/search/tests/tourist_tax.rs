@@ -15,6 +15,8 @@ fn taxes() -> Vec<TouristTax> {
         exempt_below_age: Some(10),
         nights_max: Some(2),
         due,
+        valid_from: None,
+        valid_until: None,
     };
     vec![tax("City tax", TaxDue::Online), tax("\"Kurtaxe\"", TaxDue::AtHotel)]
 }

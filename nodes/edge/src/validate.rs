@@ -172,11 +172,21 @@ impl Check<'_> {
             self.value(&meant, value, pointer, depth + 1);
             return true;
         }
-        variants.iter().any(|variant| {
-            let mut attempt = Check { registry: self.registry, nulls: self.nulls, errors: Vec::new() };
+        let registry = self.registry;
+        let fits = variants.iter().any(|variant| {
+            let mut attempt = Check { registry, nulls: self.nulls, errors: Vec::new() };
             attempt.value(variant, value, pointer, depth + 1);
             attempt.errors.is_empty()
-        })
+        });
+        // The same if only one of the schemas is for an object.
+        let mut objects = variants
+            .iter()
+            .filter(|variant| resolved(registry, variant).is_some_and(|one| one.ty == "object"));
+        if let (false, true, Some(meant), None) = (fits, value.is_object(), objects.next(), objects.next()) {
+            self.value(meant, value, pointer, depth + 1);
+            return true;
+        }
+        fits
     }
 
     fn object(

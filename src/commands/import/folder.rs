@@ -67,6 +67,10 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let base = format!("/v1/properties/{id}");
     let mut import = Import { new: server.get(&base).await?, old, server, base };
     let unfinished = "the import is incomplete; run it again";
+    // It needs `staff:write` and a recent sign-in, and the hotel can move without the names.
+    if let Err(error) = import.names(&staff["names"]).await {
+        eprintln!("The names of the staff are left out: {error:#}");
+    }
     for calendar in &calendars {
         import.calendar(calendar).await.context(unfinished)?;
     }
@@ -90,6 +94,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         .originals("records", "account entry", &of_kind("account_entry"), INVOICES)
         .await
         .context(unfinished)?;
+    import.originals("records", "sale", &of_kind("sale"), RECORDS).await.context(unfinished)?;
     import.originals("records", "cash entry", &of_kind("cash_entry"), RECORDS).await.context(unfinished)?;
     import.feeds(&feeds, &room_ids).await.context(unfinished)?;
     import.photos(&folder, &photos).await.context(unfinished)?;
@@ -176,6 +181,15 @@ impl Import<'_> {
             if let Some(text) = review["answer"]["text"].as_str() {
                 self.server.put(&format!("{path}/answer"), &json!({ "text": text })).await?;
             }
+        }
+        Ok(())
+    }
+
+    /// Sets the names of the authors of postings.
+    async fn names(&mut self, names: &Value) -> anyhow::Result<()> {
+        for one in items(names) {
+            let path = format!("{}/staff/{}/name", self.base, one["user_id"].as_str().unwrap_or_default());
+            self.server.put(&path, &json!({ "name": one["name"] })).await?;
         }
         Ok(())
     }

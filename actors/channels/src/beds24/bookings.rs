@@ -68,6 +68,7 @@ fn part(row: &Value, currency: Currency) -> Option<Part> {
         requests: text(&row["comments"]),
         stays: stays(row, &own, currency).unwrap_or_default(),
         cancellation_fee: None,
+        collected: None,
         commission: Scale::of(Some(currency))
             .read(&row["commission"])
             .map(|amount| Money::new(amount, currency)),

@@ -238,13 +238,13 @@ impl IndexedHotel {
             Some(rules) => rules.lowest(guests, children, rooms),
             None => Some(room.from.saturating_mul(rooms.into())),
         };
-        let stay = Occupancy { nights: 1, guests, children };
+        let stay = Occupancy { check_in: Occupancy::UNDATED, nights: 1, guests, children };
         let total = |from: i64| {
             if self.has_flat_taxes {
                 return self.total(from, stay);
             }
             // Without a date, the taxes count that have no end.
-            let price = pricing::price_stay([(Date(i32::MAX), from)], 1, 0, &self.taxes, self.currency);
+            let price = pricing::price_stay([(stay.check_in, from)], 1, 0, &self.taxes, self.currency);
             price.total.saturating_add(tourist_tax::added(&self.tourist_taxes, stay, self.currency))
         };
         if !self.has_charges {
@@ -252,8 +252,9 @@ impl IndexedHotel {
         }
         let parties: Vec<_> =
             distribute(guests, children, rooms).into_iter().map(|party| (party, 1)).collect();
-        let with_charges =
-            |room: &Room| Some(total(lowest(room)?).saturating_add(room.charges(&parties, 1, self.currency)));
+        let with_charges = |room: &Room| {
+            Some(total(lowest(room)?).saturating_add(room.charges(&parties, stay, self.currency)))
+        };
         fitting.filter_map(with_charges).min()
     }
 
@@ -396,11 +397,11 @@ impl Room {
     }
 
     /// The compulsory charges of rooms with these guests, each with the number of such rooms.
-    fn charges(&self, parties: &[(RoomParty, i64)], nights: u32, currency: Currency) -> i64 {
+    fn charges(&self, parties: &[(RoomParty, i64)], stay: Occupancy<'_>, currency: Currency) -> i64 {
         let mut sum = 0i64;
         for extra in &self.charges {
             for (party, rooms) in parties {
-                let of_room = extra.total_in_room(party.persons(), nights, currency);
+                let of_room = extra.total_in_room(party.persons(), stay.check_in, stay.nights, currency);
                 sum = sum.saturating_add(of_room.saturating_mul(*rooms));
             }
         }

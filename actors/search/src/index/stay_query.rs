@@ -62,7 +62,12 @@ impl StayQuery {
 
     /// Who stays for how long.
     pub fn occupancy(&self) -> Occupancy<'_> {
-        Occupancy { nights: self.nights, guests: self.guests, children: &self.children }
+        Occupancy {
+            check_in: self.stay.check_in(),
+            nights: self.nights,
+            guests: self.guests,
+            children: &self.children,
+        }
     }
 
     /// The price of a room for all nights by the season, without calendar prices.

@@ -134,5 +134,6 @@ pub(super) fn page<'a>(
 
 fn occupancy(request: &FindHotels) -> Occupancy<'_> {
     let nights = request.stay.map_or(0, |stay| stay.length());
-    Occupancy { nights, guests: request.guests.into(), children: &request.children }
+    let check_in = request.stay.map_or(Occupancy::UNDATED, |stay| stay.check_in());
+    Occupancy { check_in, nights, guests: request.guests.into(), children: &request.children }
 }

@@ -97,6 +97,8 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        payment_methods: Vec::new(),
+        cash_step_amount: None,
         articles: Vec::new(),
         ..Default::default()
     };

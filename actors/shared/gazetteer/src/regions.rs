@@ -4,8 +4,7 @@ use std::sync::LazyLock;
 
 use super::areas::{Area, REGIONS, members};
 use super::cities::Cities;
-use super::countries::{Country, countries, country};
-use super::normalize::normalize;
+use super::countries::{countries, country};
 use super::records::{self, CityRecord, metres_between};
 
 /// How far the cities can be whose region counts for a smaller town.
@@ -127,12 +126,6 @@ impl Cities {
     /// The regions that a normalized text can mean in an address: `colorado`, `co`, `usa`.
     pub fn regions_in_address(&self, text: &str) -> Vec<Region> {
         self.areas.qualifying(text).into_iter().map(Region::of).collect()
-    }
-
-    /// The country with this code or name, in any language.
-    pub fn country_named(&self, text: &str) -> Option<&'static Country> {
-        let regions = self.regions_in_address(&normalize(text));
-        regions.into_iter().find(|region| region.is_country()).and_then(|region| country(region.country()))
     }
 
     /// The most important city of a region.

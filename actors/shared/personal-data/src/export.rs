@@ -71,6 +71,8 @@ struct ExportedAccount {
     two_step: bool,
     /// The names of its passkeys
     passkeys: Vec<String>,
+    /// The names that hotels keep for it as a member of staff. An erasure leaves them for as long as invoices are kept
+    staff_names: Vec<String>,
     /// When it was created
     created_at: Instant,
 }
@@ -198,7 +200,7 @@ struct ExportedPayment {
     /// The guest's name on the receipt
     name: String,
     /// The guest's address at the time
-    email: String,
+    email: Option<String>,
     /// The amount
     amount: Option<Money>,
     /// How it was paid
@@ -241,8 +243,15 @@ impl PersonalData {
         guests.retain(|found| {
             found.part == RecordPart::Whole || (found.part == RecordPart::Address && !is_own)
         });
-        let DataSubject { account, has_second_factor, passkeys, invitations, is_pending_address, .. } =
-            subject;
+        let DataSubject {
+            account,
+            has_second_factor,
+            passkeys,
+            invitations,
+            is_pending_address,
+            staff_names,
+            ..
+        } = subject;
         let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
         let (own, others): (Vec<_>, Vec<_>) = own.into_iter().partition(GuestReservation::is_own);
         payments.extend(stray_payments);
@@ -260,6 +269,7 @@ impl PersonalData {
                 language: account.language,
                 two_step: has_second_factor,
                 passkeys,
+                staff_names,
                 created_at: account.created_at.into(),
             }),
             invited_hotel_ids: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),

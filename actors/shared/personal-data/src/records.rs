@@ -105,7 +105,7 @@ impl PersonalData {
                 let stay_of = |one: &GuestPayment| one.payment.payer?.stay();
                 payments.retain(|one| stay_of(one).is_some_and(|stay| found.rooms.contains(&stay)));
                 // It is the booker's.
-                payments.iter_mut().for_each(|one| one.email.clear());
+                payments.iter_mut().for_each(|one| one.email = None);
             } else if found.reservation.correspondence.review.is_some() {
                 records.reviews.extend(self.call(GetReviewOfStay { reservation }).await?);
             }

@@ -27,8 +27,8 @@ mod state;
 pub use crate::contract::{
     AdvanceMove, Answer, AuditPage, Balance, CancelMove, CheckSafeToStop, Command, ConfigureCluster,
     CreateMove, DecommissionNode, Directory as Contract, DrainNode, GROUP, GetCluster, GetGroup, GetMove,
-    GetNode, GetPlan, GetRevision, GetState, InitCluster, Intent, ListAudit, ListGroups, ListMoves,
-    ListNodes, MeasuredGroup, MovePage, Query, RebalanceCluster, RecordClockReset, RecordGroupBootstrapped,
+    GetNode, GetPlan, GetRevision, GetState, InitCluster, Intent, ListAudit, ListMoves, ListNodes,
+    MeasuredGroup, MovePage, Query, RebalanceCluster, RecordClockReset, RecordGroupBootstrapped,
     RecordMeasurements, RecordNodeDown, RecordNodeDrained, RecordNodeUp, RecordOperation, RecordProgress,
     RecordRecovery, RecordReplicaLost, RecordReplicaReturned, Refusal, Repair, Reply, SERVICE, SetBalancing,
     StartedMoves, Step, UncordonNode, UnpinGroup,

@@ -7,7 +7,7 @@ use crate::contract::{
     Answer, AuditPage, CheckSafeToStop, Intent, ListAudit, ListMoves, MovePage, PAGE_MAX, Query, Refusal,
 };
 use crate::plan;
-use crate::records::{GroupRecord, InvalidField, Plan};
+use crate::records::{InvalidField, Plan};
 use crate::state::{AUDIT, MOVES, Rows, counter};
 
 pub(crate) fn answer(view: &View<'_>, query: Query) -> Result<Answer, Refusal> {
@@ -15,7 +15,6 @@ pub(crate) fn answer(view: &View<'_>, query: Query) -> Result<Answer, Refusal> {
         Query::GetCluster(_) => view.cluster().map(Box::new).map(Answer::from).ok_or(Refusal::NotInitialized),
         Query::ListNodes(_) => Ok(view.nodes().into()),
         Query::GetNode(request) => view.node_or(&request.node).map(Box::new).map(Answer::from),
-        Query::ListGroups(_) => Ok(groups(view).into()),
         Query::GetGroup(request) => view.group_or(&request.group).map(Box::new).map(Answer::from),
         Query::ListMoves(request) => moves(view, request).map(Answer::from),
         Query::GetMove(request) => view.move_or(request.id).map(Box::new).map(Answer::from),
@@ -25,12 +24,6 @@ pub(crate) fn answer(view: &View<'_>, query: Query) -> Result<Answer, Refusal> {
         Query::GetState(_) => view.load().map(Box::new).map(Answer::from),
         Query::GetRevision(_) => Ok(view.counter(counter::REVISION).into()),
     }
-}
-
-fn groups(view: &View<'_>) -> Vec<GroupRecord> {
-    let mut groups = view.groups();
-    groups.sort_by(|a, b| (&a.service, a.shard).cmp(&(&b.service, b.shard)));
-    groups
 }
 
 fn plan(view: &View<'_>, intent: Intent) -> Result<Plan, Refusal> {

@@ -62,7 +62,7 @@ impl IndexedHotel {
     /// The sum of the nights for all rooms, and the total; `None` if a night has no price.
     fn price(&self, query: &StayQuery, room: &Room, plan: &Plan) -> Option<(i64, i64)> {
         let nightly = room.sum(query, plan, self.currency)?;
-        let charges = room.charges(&query.parties, query.nights, self.currency);
+        let charges = room.charges(&query.parties, query.occupancy(), self.currency);
         if self.has_flat_taxes {
             return Some((nightly, self.total(nightly, query.occupancy()).saturating_add(charges)));
         }

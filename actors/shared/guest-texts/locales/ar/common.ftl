@@ -67,6 +67,8 @@ folio-chargeback = استرجاع المبلغ عبر البنك
 folio-chargeback-reversed = إلغاء استرجاع المبلغ
 folio-write-off = مبلغ مشطوب
 folio-refund-failed = تعذّر الاسترداد
+folio-credit-moved = تحويل الرصيد إلى حجز آخر
+folio-credit-moved-back = إلغاء تحويل الرصيد
 
 erased-guest = ضيف أُخفيت هويته
 erased-item = خدمة أخرى

@@ -21,6 +21,7 @@ reason-by-hotel = استرداد من الفندق
 method = وسيلة الدفع
 method-card = بطاقة
 method-bank-transfer = تحويل مصرفي
+method-moved-credit = تحويل بين الحجوزات
 method-cash = نقدًا
 method-card-at-hotel = بطاقة، في الفندق
 

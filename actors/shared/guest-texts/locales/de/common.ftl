@@ -58,6 +58,8 @@ folio-chargeback = Rückbuchung
 folio-chargeback-reversed = Rückbuchung aufgehoben
 folio-write-off = Ausbuchung
 folio-refund-failed = Erstattung fehlgeschlagen
+folio-credit-moved = Guthaben auf andere Buchung übertragen
+folio-credit-moved-back = Guthaben zurückübertragen
 
 erased-guest = Anonymisierter Gast
 erased-item = Sonstige Leistung

@@ -21,6 +21,7 @@ reason-by-hotel = Erstattung durch das Hotel
 method = Zahlungsart
 method-card = Karte
 method-bank-transfer = Überweisung
+method-moved-credit = Zwischen Buchungen übertragen
 method-cash = Bar
 method-card-at-hotel = Kartenterminal
 

@@ -65,6 +65,8 @@ folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback reversed
 folio-write-off = Write-off
 folio-refund-failed = Refund failed
+folio-credit-moved = Credit moved to another booking
+folio-credit-moved-back = Credit moved back
 
 erased-guest = Anonymised guest
 erased-item = Incidental

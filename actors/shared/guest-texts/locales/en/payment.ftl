@@ -23,6 +23,7 @@ reason-by-hotel = Refund by the hotel
 method = Method
 method-card = Card
 method-bank-transfer = Bank transfer
+method-moved-credit = Moved between bookings
 method-cash = Cash
 method-card-at-hotel = Card, at the hotel
 

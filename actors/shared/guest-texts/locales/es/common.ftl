@@ -61,6 +61,8 @@ folio-chargeback = Contracargo
 folio-chargeback-reversed = Contracargo anulado
 folio-write-off = Importe dado de baja
 folio-refund-failed = Reembolso fallido
+folio-credit-moved = Saldo traspasado a otra reserva
+folio-credit-moved-back = Traspaso de saldo anulado
 
 erased-guest = Huésped anonimizado
 erased-item = Otro servicio

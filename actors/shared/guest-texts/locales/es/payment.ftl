@@ -21,6 +21,7 @@ reason-by-hotel = Devolución del hotel
 method = Medio de pago
 method-card = Tarjeta
 method-bank-transfer = Transferencia bancaria
+method-moved-credit = Traspaso entre reservas
 method-cash = Efectivo
 method-card-at-hotel = Tarjeta, en el hotel
 

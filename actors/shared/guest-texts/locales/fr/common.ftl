@@ -61,6 +61,8 @@ folio-chargeback = Rétrofacturation
 folio-chargeback-reversed = Rétrofacturation annulée
 folio-write-off = Passé en perte
 folio-refund-failed = Échec du remboursement
+folio-credit-moved = Crédit transféré vers une autre réservation
+folio-credit-moved-back = Transfert de crédit annulé
 
 erased-guest = Client anonymisé
 erased-item = Prestation diverse

@@ -21,6 +21,7 @@ reason-by-hotel = Remboursement par l’hôtel
 method = Moyen de paiement
 method-card = Carte
 method-bank-transfer = Virement bancaire
+method-moved-credit = Transfert entre réservations
 method-cash = Espèces
 method-card-at-hotel = Carte, à l’hôtel
 

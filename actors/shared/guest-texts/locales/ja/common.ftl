@@ -52,6 +52,8 @@ folio-chargeback = チャージバック
 folio-chargeback-reversed = チャージバック取消
 folio-write-off = 償却
 folio-refund-failed = 返金失敗
+folio-credit-moved = 残高を別の予約へ振替
+folio-credit-moved-back = 残高の振替の取消
 
 erased-guest = 匿名化されたお客様
 erased-item = その他のご利用

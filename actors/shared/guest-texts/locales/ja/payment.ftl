@@ -21,6 +21,7 @@ reason-by-hotel = ホテルからの返金
 method = お支払い方法
 method-card = カード
 method-bank-transfer = 銀行振込
+method-moved-credit = 予約間の振替
 method-cash = 現金
 method-card-at-hotel = カード（ホテルでお支払い）
 

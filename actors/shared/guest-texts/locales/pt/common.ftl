@@ -61,6 +61,8 @@ folio-chargeback = Chargeback
 folio-chargeback-reversed = Chargeback revertido
 folio-write-off = Valor baixado
 folio-refund-failed = Falha no reembolso
+folio-credit-moved = Crédito transferido para outra reserva
+folio-credit-moved-back = Transferência de crédito anulada
 
 erased-guest = Hóspede anonimizado
 erased-item = Outro serviço

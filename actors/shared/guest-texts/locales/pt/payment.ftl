@@ -21,6 +21,7 @@ reason-by-hotel = Reembolso pelo hotel
 method = Meio de pagamento
 method-card = Cartão
 method-bank-transfer = Transferência bancária
+method-moved-credit = Transferência entre reservas
 method-cash = Dinheiro
 method-card-at-hotel = Cartão, no hotel
 

@@ -15,7 +15,7 @@ pub use operator::{
 };
 pub use query::{
     AuditPage, CheckSafeToStop, GetCluster, GetGroup, GetMove, GetNode, GetPlan, GetRevision, GetState,
-    Intent, ListAudit, ListGroups, ListMoves, ListNodes, MovePage,
+    Intent, ListAudit, ListMoves, ListNodes, MovePage,
 };
 pub use reconciler::{
     AdvanceMove, Balance, MeasuredGroup, RecordGroupBootstrapped, RecordMeasurements, RecordNodeDown,
@@ -84,7 +84,6 @@ protocol::contract! {
         GetCluster,
         ListNodes,
         GetNode,
-        ListGroups,
         GetGroup,
         ListMoves,
         GetMove,
@@ -101,7 +100,6 @@ protocol::contract! {
         Cluster(Box<Cluster>),
         Nodes(Vec<NodeRecord>),
         Node(Box<NodeRecord>),
-        Groups(Vec<GroupRecord>),
         Group(Box<GroupRecord>),
         Moves(MovePage),
         Move(Box<MoveRecord>),

@@ -33,11 +33,6 @@ pub struct GetNode {
     pub node: String,
 }
 
-/// Lists all groups by name.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<GroupRecord>, route = Route::SINGLE, access = readers())]
-pub struct ListGroups;
-
 /// Reads one group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Box<GroupRecord>, route = Route::SINGLE, access = readers())]
