@@ -45,7 +45,7 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     assert!(save(&mut browser, &taxes, &second).await.has("only one VAT"));
     let other = format!("{second}&taxes.1.applies_to=other");
     assert_eq!(save(&mut browser, &taxes, &other).await.status, StatusCode::SEE_OTHER);
-    let form = open(&mut browser, &taxes).await.body;
+    let form = save(&mut browser, &taxes, &format!("{other}&refresh=f-taxes")).await.body;
     let included = form.split_once("name=\"taxes.2.included\"").unwrap().1.split_once('>').unwrap().0;
     assert!(included.ends_with(" checked"), "a new row is included like the VAT: {included}");
 
