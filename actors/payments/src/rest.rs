@@ -359,7 +359,8 @@ impl Api {
     ) -> Result<Created<Refund>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        let request = RetryRefund { payment, refund: api_types::id_in_path(&refund_id)?, expect };
+        let request =
+            RetryRefund { payment, refund: api_types::id_in_path(&refund_id)?, expect, checked: None };
         let call = caller.call();
         let id = use_cases::payments::retry_refund(&self.client, &call, request).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
@@ -393,6 +394,7 @@ impl Api {
             method: self.hotel_method(&caller.call(), payment, settlement.0.method, "/method").await?,
             note: settlement.0.note,
             expect,
+            checked: None,
         };
         let call = caller.call();
         use_cases::payments::settle_refund(&self.client, &call, request).await.map_err(not_made)?;

@@ -317,7 +317,9 @@ fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
         let read = || bench.call(&desk, GetPayment { payment }).unwrap();
         assert_eq!((read().receipt_number, read().attention), (None, vec![Attention::RefundFailed]));
         let (refund, note) = (read().refunds[1].id, "In cash".to_owned());
-        bench.call(&desk, SettleRefund { payment, refund, note, method: None, expect: None }).unwrap();
+        bench
+            .call(&desk, SettleRefund { payment, refund, note, method: None, expect: None, checked: None })
+            .unwrap();
         assert_eq!((read().refunded, read().attention), (5_000, vec![]));
         let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
         let rest = RefundPayment { payment, reservation: reservation(1), amount, reason };

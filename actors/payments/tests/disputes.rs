@@ -174,7 +174,8 @@ async fn a_refund_that_staff_settles_has_its_method() {
         let refund = world.payment(payment).await.refunds[0].id;
         let report = BankReport::Refund { refund, status: RefundStatus::Failed };
         client.call(&world.call(&own()), BankReported { payment, report }).await.expect("a reply");
-        let request = SettleRefund { payment, refund, note: "Paid".into(), method, expect: None };
+        let request =
+            SettleRefund { payment, refund, note: "Paid".into(), method, expect: None, checked: None };
         client.call(&world.call(&admin()), request).await.expect("it is settled");
         world.services.settle().await;
         assert_eq!(sums(&world).refunded, 30_000);

@@ -37,13 +37,31 @@ fn sums(bench: &PaymentBench) -> (i64, i64, i64) {
 }
 
 #[test]
+fn a_failed_refund_is_not_made_if_another_one_has_overtaken_its_check() {
+    let (bench, desk) = (bench(), staff(hotel()));
+    let payment = succeeded(&bench, 1, 1000);
+    let refund = goodwill(&bench, payment, 300);
+    settle(&bench, payment, refund, RefundStatus::Failed);
+    let check = CheckRefund { payment, amount: None, method: None, expect: None };
+    let checked = bench.call(&desk, check).ok();
+    goodwill(&bench, payment, 100);
+    let retry = RetryRefund { payment, refund, expect: None, checked: checked.clone() };
+    assert_eq!(bench.call(&desk, retry.clone()), Err(Refusal::Changed));
+    let by_hand = SettleRefund { payment, refund, note: "Cash".into(), method: None, expect: None, checked };
+    assert_eq!(bench.call(&desk, by_hand), Err(Refusal::Changed));
+    let checked = Some(bench.call(&desk, check).unwrap());
+    bench.call(&desk, RetryRefund { checked, ..retry }).unwrap();
+    assert_eq!(sums(&bench), (0, 400, 0));
+}
+
+#[test]
 fn a_refund_that_fails_later_is_listed_for_staff_and_retried() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 1000).expect("a refund");
     settle(&bench, payment, refund, RefundStatus::Succeeded);
     assert_eq!(sums(&bench), (1000, 0, 0));
-    let retry = || bench.call(&staff(hotel()), RetryRefund { payment, refund, expect: None });
+    let retry = || bench.call(&staff(hotel()), RetryRefund { payment, refund, expect: None, checked: None });
     assert_eq!(retry(), Err(Refusal::RefundNotFailed));
     settle(&bench, payment, refund, RefundStatus::Failed);
     assert_eq!(sums(&bench), (0, 0, 1000));
@@ -63,12 +81,12 @@ fn a_refund_that_fails_later_is_listed_for_staff_and_retried() {
     assert_eq!(
         bench.call(
             &staff(domain::HotelId::of_reference("other")),
-            RetryRefund { payment, refund, expect: None }
+            RetryRefund { payment, refund, expect: None, checked: None }
         ),
         Err(Refusal::NoSuchPayment)
     );
     assert_eq!(
-        bench.call(&admin(), RetryRefund { payment, refund: RefundId(7), expect: None }),
+        bench.call(&admin(), RetryRefund { payment, refund: RefundId(7), expect: None, checked: None }),
         Err(Refusal::NoSuchRefund)
     );
     let second = retry().expect("a new refund");
@@ -92,7 +110,14 @@ fn staff_settles_a_failed_refund_in_another_way() {
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 400).expect("a refund");
     let settle_by = |note: &str| {
-        let request = SettleRefund { payment, refund, note: note.to_owned(), method: None, expect: None };
+        let request = SettleRefund {
+            payment,
+            refund,
+            note: note.to_owned(),
+            method: None,
+            expect: None,
+            checked: None,
+        };
         bench.call(&staff(hotel()), request)
     };
     assert_eq!(settle_by("Bank transfer"), Err(Refusal::RefundNotFailed));
@@ -112,7 +137,7 @@ fn staff_settles_a_failed_refund_in_another_way() {
     settle(&bench, payment, refund, RefundStatus::Failed);
     assert_eq!(read(&bench, payment).refunded, 400);
     assert_eq!(
-        bench.call(&admin(), RetryRefund { payment, refund, expect: None }),
+        bench.call(&admin(), RetryRefund { payment, refund, expect: None, checked: None }),
         Err(Refusal::RefundNotFailed)
     );
     assert_invariants(&bench);
@@ -132,10 +157,11 @@ fn a_withdrawn_refund_leaves_the_list_and_is_not_paid() {
     bench.call(&from_reservations(), withdraw).expect("a repeat");
     assert_eq!(bench.sent::<Reservations>(), []);
     assert_eq!(
-        bench.call(&desk, RetryRefund { payment, refund, expect: None }),
+        bench.call(&desk, RetryRefund { payment, refund, expect: None, checked: None }),
         Err(Refusal::RefundNotFailed)
     );
-    let by_hand = SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None };
+    let by_hand =
+        SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None, checked: None };
     assert_eq!(bench.call(&desk, by_hand), Err(Refusal::RefundNotFailed));
     assert_invariants(&bench);
 }
@@ -157,7 +183,14 @@ fn a_payout_after_a_lost_dispute_is_only_the_rest() {
             created_at: bench.now(),
         };
         report(&bench, payment, BankReport::Disputes(vec![dispute]));
-        let by_hand = SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None };
+        let by_hand = SettleRefund {
+            payment,
+            refund,
+            note: "In cash".into(),
+            method: None,
+            expect: None,
+            checked: None,
+        };
         assert_eq!(bench.call(&staff(hotel()), by_hand), expected);
         assert_eq!((sums(&bench), read(&bench, payment).attention), ((paid_out, 0, 0), vec![]));
         assert_invariants(&bench);
@@ -266,9 +299,9 @@ fn retrying_and_settling_a_refund_need_a_recent_sign_in() {
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 1000).expect("a refund");
     settle(&bench, payment, refund, RefundStatus::Failed);
-    assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund, expect: None }));
+    assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund, expect: None, checked: None }));
     assert!(bench.needs_recent_sign_in(
         &clerk,
-        SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None }
+        SettleRefund { payment, refund, note: "In cash".into(), method: None, expect: None, checked: None }
     ));
 }

@@ -45,7 +45,17 @@ fn pay_and_refund(bench: &PaymentBench) {
     let refund = bench.call(&from_reservations(), order).unwrap().unwrap();
     report(bench, payment, BankReport::Refund { refund, status: RefundStatus::Failed });
     bench
-        .call(&desk, SettleRefund { payment, refund, note: "To Quaxley".into(), method: None, expect: None })
+        .call(
+            &desk,
+            SettleRefund {
+                payment,
+                refund,
+                note: "To Quaxley".into(),
+                method: None,
+                expect: None,
+                checked: None,
+            },
+        )
         .unwrap();
 }
 

@@ -109,11 +109,19 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
                 }
                 if let Some(refund) = rng.pick(&read(bench, payment).refunds) {
                     let refund = refund.id;
-                    let _ = bench.call(&admin(), RetryRefund { payment, refund, expect: None });
+                    let _ =
+                        bench.call(&admin(), RetryRefund { payment, refund, expect: None, checked: None });
                     if rng.roll(4) == 0 {
                         let _ = bench.call(
                             &admin(),
-                            SettleRefund { payment, refund, note: "Cash".into(), method: None, expect: None },
+                            SettleRefund {
+                                payment,
+                                refund,
+                                note: "Cash".into(),
+                                method: None,
+                                expect: None,
+                                checked: None,
+                            },
                         );
                     }
                 }

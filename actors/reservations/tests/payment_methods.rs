@@ -2,12 +2,13 @@
 
 use contracts::payments::{self as bank, BeginPayment, HotelMethod, NotPayable, Payments, Tender};
 use contracts::reservations::{
-    AdjustmentKind, FolioItem, GetBalances, InvalidField, LedgerAccount, MoveCredit, PaymentOpening,
-    PaymentSucceeded, PrepareRefund, RecordPayment, RefundChanged, Refusal, Reservation,
+    AdjustmentKind, BeyondCredit, FolioItem, GetBalances, InvalidField, LedgerAccount, MoveCredit,
+    PaymentOpening, PaymentSucceeded, PrepareRefund, RecordPayment, RefundChanged, Refusal, Reservation,
 };
 use domain::{Liability, MethodKind, Money, NamedMethod, PaymentId};
 
 use crate::adjustments::adjustments;
+use crate::change_stay::change;
 use crate::common::*;
 use crate::entered_payments::{enter, now, succeed, voided};
 use crate::open_payment::in_cash;
@@ -105,6 +106,26 @@ fn an_unreported_refund_of_another_payment_uses_up_the_credit() {
     assert_eq!(bench.call(&clerk(), request(600)), Ok(600));
     let credit = Money::new(200, booked.currency);
     assert_eq!(bench.call(&clerk(), request(200)), Err(Refusal::BeyondCredit { credit }));
+}
+
+#[test]
+fn an_automatic_refund_leaves_out_a_payout_that_staff_is_making() {
+    // The payment of which staff refunds 600, whether that ends before the change, and the total that is then ordered for the card.
+    for (index, is_reported, ordered) in [(0, false, 9_900), (0, true, 9_900), (1, false, 10_500)] {
+        let (bench, ann) = (open(), user("ann"));
+        let booked = hold(&bench, &ann, quote(&bench, nights(DAY, 3), 1)).unwrap();
+        let cash = enter(&bench, &booked, 1_000);
+        open_payment(&bench, booked.id, 7);
+        pay_sum(&bench, &booked, 7, Money::new(30_500, booked.currency));
+        let paid = now(&bench, &booked);
+        assert_eq!(bench.call(&clerk(), refund_of(&paid, index, 600, Some(BeyondCredit::DueAgain))), Ok(600));
+        if is_reported {
+            report_refunds(&bench, &paid, cash.0, refunded(600));
+        }
+        bench.sent::<Payments>();
+        change(&bench, &ann, &now(&bench, &booked), nights(DAY, 2), 1).unwrap();
+        assert_eq!(refunds_ordered(&bench), [(7, ordered, bank::RefundReason::Changed)]);
+    }
 }
 
 #[test]

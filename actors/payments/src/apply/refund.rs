@@ -91,14 +91,19 @@ fn others_left(turn: &T<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
     others.map(|other| (other.id, other.left())).collect()
 }
 
+/// Refuses a refund if another one may have used up the credit that it was `checked` against.
+fn check_unchanged(turn: &T<'_>, record: &Record, checked: Option<&Refundable>) -> Result<(), Refusal> {
+    let has_changed =
+        |seen: &Refundable| seen.left != record.left() || seen.others != others_left(turn, record);
+    if checked.is_some_and(has_changed) { Err(Refusal::Changed) } else { Ok(()) }
+}
+
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
     let RequestRefund { payment, amount, reason, method, expect } = request;
     let version = expect.as_ref().map(|seen| seen.version);
     let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect: version })?;
-    if expect.is_some_and(|seen| seen.others != others_left(turn, &record)) {
-        return Err(Refusal::Changed);
-    }
+    check_unchanged(turn, &record, expect.as_ref())?;
     let reason = RefundReason::Requested(reason);
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
@@ -147,7 +152,7 @@ fn refundable(turn: &T<'_>, request: CheckRefund) -> Result<(Record, Money), Ref
 
 /// Retries a failed refund for staff.
 pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<RefundId, Refusal> {
-    let RetryRefund { payment, refund, expect } = *request;
+    let RetryRefund { payment, refund, expect, ref checked } = *request;
     let mut record = find_for_staff(turn, payment, expect)?;
     let left = record.left();
     let failed = find_refund(&record, refund)?;
@@ -158,6 +163,7 @@ pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<Re
     if !failed.is_unresolved() {
         return Err(Refusal::RefundNotFailed);
     }
+    check_unchanged(turn, &record, checked.as_ref())?;
     check_undisputed(&record)?;
     if left <= 0 {
         return Err(Refusal::MoreThanLeft { left });
@@ -188,7 +194,7 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
 
 /// Records that staff paid the guest in another way.
 pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
-    let SettleRefund { payment, refund, note, method, expect } = request;
+    let SettleRefund { payment, refund, note, method, expect, checked } = request;
     let mut record = find_for_staff(turn, payment, expect)?;
     let left = record.left();
     let failed = find_refund(&record, refund)?;
@@ -200,6 +206,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     if !failed.is_unresolved() {
         return Err(Refusal::RefundNotFailed);
     }
+    check_unchanged(turn, &record, checked.as_ref())?;
     check_undisputed(&record)?;
     // A lost dispute may already have returned part of the amount.
     let minor = if record.charged_back() > 0 { failed.amount.min(left) } else { failed.amount };

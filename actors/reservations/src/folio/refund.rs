@@ -21,6 +21,10 @@ pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation:
 }
 
 /// Orders the refund of `amount` from a payer's payments, the latest first and as far as they are at the bank, and returns it.
+///
+/// Refunds that staff is making meanwhile come first. Suppose staff has just prepared to pay out a credit of 6 in cash, and a cancellation
+/// raises that credit to 106: the card gets 100. If the payout never follows, the 6 remain a task. On a card, staff's refund is part of the
+/// ordered total, so it is made once in either order.
 fn refund_payer(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -36,14 +40,20 @@ fn refund_payer(
     let currency = reservation.currency;
     let mut stay_left = stay_amount;
     let accepted = reservation.billing.payments.iter_mut().rev().filter(|payment| payment.is_accepted());
-    let mut payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
+    let payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
+    let mut by_staff = Vec::new();
+    for payment in &payments {
+        let own = (payment.prepared - payment.given_back()).clamp(0, stay_left + tax_left);
+        (tax_left, stay_left) = (tax_left - (own - stay_left).max(0), (stay_left - own).max(0));
+        by_staff.push(own);
+    }
     let mut parts = Vec::new();
-    for payment in &mut payments {
-        let left = payment.left();
+    for (payment, by_staff) in payments.iter().zip(by_staff) {
+        let left = payment.left() - by_staff;
         let tax = tax_left.min(payment.for_due_at_hotel).min(left);
         let stay = stay_left.min((left - payment.for_due_at_hotel).max(0));
         (tax_left, stay_left) = (tax_left - tax, stay_left - stay);
-        parts.push((tax, stay));
+        parts.push((tax, stay + by_staff));
     }
     // Staff may have refunded a payment that would have covered it.
     let mut uncovered = tax_left + stay_left;
@@ -178,6 +188,9 @@ impl Posting {
         let payment = &mut reservation.billing.payments[index];
         payment.refunds = sums;
         payment.promised = (payment.promised - taken_back).max(0);
+        if payment.given_back() >= payment.prepared {
+            payment.prepared = 0;
+        }
         let returned = payment.given_back() - before.given_back();
         if returned > 0 && payment.is_at_bank() {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.

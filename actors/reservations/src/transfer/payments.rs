@@ -21,7 +21,7 @@ pub(super) fn exported(payment: &ReceivedPayment) -> ReceivedPayment {
         (promised - refunded - disputes.lost).max(0)
     };
     let refunds = RefundSums { refunded, pending: 0, failed, disputes };
-    ReceivedPayment { promised, refunds, ..*payment }
+    ReceivedPayment { promised, prepared: 0, refunds, ..*payment }
 }
 
 /// Whether a payment's amounts are consistent, and it is in the form that [`exported`] produces.

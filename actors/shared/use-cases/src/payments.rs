@@ -162,8 +162,8 @@ pub async fn retry_refund(
     call: &Call,
     request: RetryRefund,
 ) -> Result<RefundId, RefundFailure> {
-    check_owed(client, call, request.payment, request.refund).await?;
-    client.call(call, request).await.map_err(RefundFailure::Payments)
+    let checked = check_owed(client, call, request.payment, request.refund).await?;
+    client.call(call, RetryRefund { checked, ..request }).await.map_err(RefundFailure::Payments)
 }
 
 /// Records that staff has paid a failed refund in another way, if it is still owed.
@@ -172,8 +172,8 @@ pub async fn retry_refund(
 /// Those of [`SettleRefund`], [`payments::Refusal::MoreThanCredit`] and [`CashRefusal::TurnedOff`].
 pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) -> Result<(), RefundFailure> {
     check_method(client, call, request.payment, request.method).await?;
-    check_owed(client, call, request.payment, request.refund).await?;
-    client.call(call, request).await.map_err(RefundFailure::Payments)
+    let checked = check_owed(client, call, request.payment, request.refund).await?;
+    client.call(call, SettleRefund { checked, ..request }).await.map_err(RefundFailure::Payments)
 }
 
 /// Voids a payment, and waits until the folio shows that and any payment that replaces it.
@@ -218,25 +218,26 @@ async fn check_method(
 }
 
 /// Refuses a failed refund that exceeds the payer's credit. For example, a refund of 107 has failed and the guest has dined for 50
-/// since: staff makes a new refund of 57 instead.
+/// since: staff makes a new refund of 57 instead. Returns the state that was checked, which is the same for each retry of the call.
 async fn check_owed(
     client: &Client,
     call: &Call,
     payment: PaymentId,
     refund: RefundId,
-) -> Result<(), RefundFailure> {
-    let call = &call.preliminary();
-    let found = client.call(call, GetPayment { payment }).await.map_err(RefundFailure::Payments)?;
-    // The command replies to a retry, and refuses any other refund.
-    let Some(failed) = found.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
-        return Ok(());
-    };
+) -> Result<Option<Refundable>, RefundFailure> {
     let check = CheckRefund { payment, amount: None, method: None, expect: None };
-    let (reservation, left, others) = match client.call(call, check).await {
-        Ok(Refundable { reservation, is_booked: true, left, others, .. }) => (reservation, left, others),
-        Ok(_) | Err(Failure::Refused(_)) => return Ok(()),
+    // In the cases without a check, the command replies to a retry or has its own refusal.
+    let checked = match client.call(&call.part("check"), check).await {
+        Ok(checked) if checked.is_booked => checked,
+        Ok(_) | Err(Failure::Refused(_)) => return Ok(None),
         Err(failure) => return Err(RefundFailure::Payments(failure)),
     };
+    let call = &call.preliminary();
+    let found = client.call(call, GetPayment { payment }).await.map_err(RefundFailure::Payments)?;
+    let Some(failed) = found.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
+        return Ok(Some(checked));
+    };
+    let Refundable { reservation, left, others, .. } = checked.clone();
     let amount = Some(failed.amount.amount.min(left));
     let prepare = PrepareRefund {
         reservation,
@@ -250,7 +251,7 @@ async fn check_owed(
         reason: None,
     };
     match client.call(call, prepare).await {
-        Ok(_) => Ok(()),
+        Ok(_) => Ok(Some(checked)),
         Err(Failure::Refused(Refusal::BeyondCredit { credit })) => {
             Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::MoreThanCredit { credit })))
         }

@@ -141,8 +141,14 @@ impl World {
         let Some(hotel) = found.hotel else { return Ok(()) };
         let open = found.refunds.iter().find(|refund| refund.is_unresolved());
         let Some(refund) = open.map(|refund| refund.id) else { return Ok(()) };
-        let request =
-            SettleRefund { payment, refund, note: "in cash".to_owned(), method: None, expect: None };
+        let request = SettleRefund {
+            payment,
+            refund,
+            note: "in cash".to_owned(),
+            method: None,
+            expect: None,
+            checked: None,
+        };
         self.call::<Payments, _>(&receptionist(hotel), request).map(|_| ())
     }
 

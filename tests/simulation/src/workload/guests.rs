@@ -245,7 +245,10 @@ impl World {
             let failed = refunds.into_iter().find(|refund| refund.status == RefundStatus::Failed);
             let Some(refund) = failed.map(|refund| refund.id) else { return Ok(()) };
             return self
-                .call::<Payments, _>(&administrator(), RetryRefund { payment, refund, expect: None })
+                .call::<Payments, _>(
+                    &administrator(),
+                    RetryRefund { payment, refund, expect: None, checked: None },
+                )
                 .map(|_| ());
         }
         let amount = self.rng.chance(80).then(|| self.rng.between(1, 3_000));

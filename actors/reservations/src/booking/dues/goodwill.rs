@@ -18,6 +18,7 @@ use crate::booking::{find, find_with_scope};
 use crate::folio::Posting;
 use crate::folio::discounts::{left, rank};
 use crate::folio::remainders::NAMED;
+use crate::state::RESERVATIONS;
 use crate::{Reservations, access};
 
 pub(crate) fn prepare_refund(
@@ -52,15 +53,23 @@ pub(crate) fn prepare_refund(
     let hotel = cash::rounding_hotel(turn, &reservation, request.method.or(payment.method));
     let is_rounded = hotel.is_some_and(|hotel| hotel.in_cash(credit) == amount);
     let choice = request.beyond_credit.or((!named.is_empty()).then_some(BeyondCredit::Discount));
-    match choice {
-        _ if beyond <= 0 || is_rounded => Ok(amount),
-        None => Err(Refusal::BeyondCredit { credit: Money::new(credit, reservation.currency) }),
-        Some(BeyondCredit::DueAgain) => Ok(amount),
+    let before = reservation.clone();
+    for own in reservation.billing.payments.iter_mut().filter(|own| own.id == payment.id) {
+        own.prepared = own.captured - (request.left - amount).min(own.captured);
+    }
+    match choice.filter(|_| beyond > 0 && !is_rounded) {
+        None if beyond > 0 && !is_rounded => {
+            Err(Refusal::BeyondCredit { credit: Money::new(credit, reservation.currency) })
+        }
+        None | Some(BeyondCredit::DueAgain) => {
+            // Nothing that anybody sees has changed, so it keeps its version.
+            turn.put(&RESERVATIONS, &reservation.id, &reservation);
+            Ok(amount)
+        }
         Some(BeyondCredit::Discount) => {
             let posting = open_for_corrections(turn, &reservation)?;
             let reason = checked_reason(request.reason.as_deref())?;
             let since = reservation.folio.lines.len();
-            let before = reservation.clone();
             lower(posting, &mut reservation, payment.payer, beyond, &named)
                 .map_err(|max| out_of_range(credit + max))?;
             // No writes above this line, no refusals below it.

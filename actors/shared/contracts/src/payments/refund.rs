@@ -209,8 +209,9 @@ pub struct RetryRefund {
     pub payment: PaymentId,
     pub refund: RefundId,
     /// Refused if the payment has another version.
-    #[serde(default)]
     pub expect: Option<u64>,
+    /// The state in which the refund was found to be owed. Refused if another refund of the reservation has been made since.
+    pub checked: Option<Refundable>,
 }
 
 /// Records that hotel staff or an administrator paid the guest in another way, such as by bank transfer,
@@ -230,6 +231,7 @@ pub struct SettleRefund {
     /// otherwise bank transfer.
     pub method: Option<HotelMethod>,
     /// Refused if the payment has another version.
-    #[serde(default)]
     pub expect: Option<u64>,
+    /// The state in which the refund was found to be owed. Refused if another refund of the reservation has been made since.
+    pub checked: Option<Refundable>,
 }

@@ -16,6 +16,9 @@ pub struct ReceivedPayment {
     pub for_due_at_hotel: i64,
     /// The total of its refunds at the bank that the reservation has ordered or seen. Disputes that were lost count towards it.
     pub promised: i64,
+    /// The amount that will be [given back](Self::given_back) after a refund that staff has [prepared](super::PrepareRefund). It is 0 once
+    /// that is reported.
+    pub prepared: i64,
     pub refunds: RefundSums,
     /// The part of the refunds in the bank's dashboard that exceeded the payer's credit, until staff
     /// [explains](super::ExplainRefund) it or the balance is settled.
@@ -82,6 +85,7 @@ impl ReceivedPayment {
             captured,
             for_due_at_hotel: 0,
             promised: 0,
+            prepared: 0,
             refunds: RefundSums::default(),
             unexplained: 0,
             method: None,

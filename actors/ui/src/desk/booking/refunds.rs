@@ -201,7 +201,7 @@ pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) ->
     if let Some(method) = method.filter(|_| note.trim().is_empty()) {
         note = method_name(context.locale, method);
     }
-    let request = SettleRefund { payment, refund, note, method, expect: None };
+    let request = SettleRefund { payment, refund, note, method, expect: None, checked: None };
     let settled = use_cases::payments::settle_refund(context.client(), &opened.desk.call, request).await;
     finish(&mut context, settled, "desk-payout-recorded", &opened.tab_href(tab.payer))
 }
