@@ -40,7 +40,7 @@ pub enum Refusal {
     NoConnection,
     /// The channel manager lacks a property, room or price of the mapping, or derives that price itself.
     UnknownAtProvider,
-    /// A room, room type or price occurs twice in the mapping.
+    /// A room or a price occurs twice in the mapping.
     MappedTwice,
     /// Another hotel is mapped to this property.
     PropertyTaken,
@@ -68,6 +68,7 @@ protocol::contract! {
 
     /// Commands, stored by position.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    #[allow(clippy::large_enum_variant, reason = "commands are moved a few times and not kept in memory")]
     pub enum Command {
         AriChanged,
         Connect,
@@ -75,6 +76,9 @@ protocol::contract! {
         Disconnect,
         CompareConnection,
         PokeConnection,
+        CloseConnection,
+        ReplaceWebhookKey,
+        StoreCredential,
         AnnounceWrite,
         Exchanged,
         AddFeed,
@@ -106,6 +110,7 @@ protocol::contract! {
         GetMessage,
         ListMessages,
         FindGuestMessages,
+        GetWebhookSerial,
     }
 
     /// Replies to queries.
@@ -117,5 +122,6 @@ protocol::contract! {
         Message(ChannelMessage),
         Messages(MessagePage),
         GuestMessages(crate::privacy::Scanned<ChannelMessage>),
+        WebhookSerial(u32),
     }
 }

@@ -18,6 +18,7 @@ mod calendar_history;
 mod cash_book;
 mod change;
 pub(crate) mod channel_booking;
+mod channel_doubts;
 mod channel_values;
 mod collection;
 mod combined;
@@ -67,6 +68,7 @@ mod payment;
 mod payment_page;
 mod policy;
 mod portal;
+mod portal_entry;
 mod portal_money;
 mod post_line;
 mod privacy;
@@ -233,7 +235,11 @@ pub use payment::{
 };
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
-pub use portal::{ApplyChannelBooking, DismissChannelBooking, PortalRecord, PortalStay};
+pub use portal::{
+    ApplyChannelBooking, BookingPreview, DismissChannelBooking, DoubtfulPair, PortalRecord, PortalStay,
+    PreviewChannelBookings,
+};
+pub use portal_entry::{PortalEntry, SetPortal};
 pub use portal_money::{ExternalAmount, PortalMoney};
 pub use post_line::{
     DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, REASON_CHARS_MAX,
@@ -426,6 +432,7 @@ protocol::contract! {
         SwapRooms,
         SendMessage,
         MessageHandled,
+        SetPortal,
     }
 
     /// The replies to commands.
@@ -545,6 +552,7 @@ protocol::contract! {
         ListMissingInvoices,
         ListAccountEntries,
         ListAdjustments,
+        PreviewChannelBookings,
     }
 
     /// The replies to queries.
@@ -624,5 +632,6 @@ protocol::contract! {
         TaxProgress(TaxProgress),
         AccountEntries(AccountEntryPage),
         Adjustments(AdjustmentPage),
+        BookingPreview(BookingPreview),
     }
 }

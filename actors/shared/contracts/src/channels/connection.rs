@@ -4,7 +4,7 @@ use domain::{Currency, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::reservations::Nights;
+use crate::reservations::{BookingPreview, Nights};
 
 /// The nights that are sent, from the hotel's today.
 pub const SENT_NIGHTS: i32 = 500;
@@ -12,6 +12,8 @@ pub const SENT_NIGHTS: i32 = 500;
 pub const MAPPED_ROOMS_MAX: usize = 100;
 /// The most differences that a connection keeps.
 pub const DIFFERENCES_MAX: usize = 200;
+/// The most pairs in [`Connection::preview`].
+pub const PREVIEWED_PAIRS_MAX: usize = 200;
 
 const MANAGERS: Access = crate::any_of!(CONNECTIONS_WRITE);
 
@@ -43,6 +45,32 @@ pub struct UpdateConnection {
     pub is_on: Option<bool>,
     /// The version that it must have.
     pub expect: Option<u32>,
+}
+
+/// Closes all nights of the mapped rooms at the channel manager, and switches off once that was read back. Until then the connection is
+/// on, so bookings still arrive. Switching it on or off ends this at once.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Connection>, route = Route::SINGLE, access = MANAGERS)]
+pub struct CloseConnection {
+    pub hotel: HotelId,
+    /// The version that it must have.
+    pub expect: Option<u32>,
+}
+
+/// Gives the webhook a new address. The old one stops working.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Connection>, route = Route::SINGLE, access = MANAGERS)]
+pub struct ReplaceWebhookKey {
+    pub hotel: HotelId,
+    /// The version that it must have.
+    pub expect: Option<u32>,
+}
+
+/// Reads [`Connection::webhook_serial`], to check a call of the webhook.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = u32, route = Route::SINGLE, access = Access::services(&["channels"]))]
+pub struct GetWebhookSerial {
+    pub hotel: HotelId,
 }
 
 /// Deletes the connection, and revokes its tokens. The channel manager keeps its last values.
@@ -85,6 +113,10 @@ pub struct Connection {
     /// Counts the changes by staff.
     pub version: u32,
     pub state: ConnectionState,
+    /// See [`CloseConnection`].
+    pub is_closing: bool,
+    /// The key of the webhook is derived from it.
+    pub webhook_serial: u32,
     /// The properties of the account, as they were last read.
     pub properties: Vec<RemoteProperty>,
     pub mapping: Option<Mapping>,
@@ -103,6 +135,8 @@ pub struct Connection {
     pub differences: Vec<Difference>,
     /// Those beyond [`DIFFERENCES_MAX`] since the last comparison began. They are corrected like the others.
     pub differences_omitted: u32,
+    /// Until it is first switched on. It is read with the properties, if there is a mapping.
+    pub preview: Option<BookingPreview>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -139,6 +173,9 @@ pub struct RemoteRoom {
     /// Its number of rooms.
     pub units: Option<u32>,
     pub sleeps: Option<u8>,
+    /// Its calendar takes no lower minimum stay, and no higher maximum.
+    pub min_stay: Option<u16>,
+    pub max_stay: Option<u16>,
     /// Whether the minimum and maximum stay of each night apply, and not only those of the first.
     pub is_stay_through: bool,
     pub prices: Vec<RemotePrice>,
@@ -168,7 +205,7 @@ pub struct RemotePrice {
 pub struct Mapping {
     /// [`RemoteProperty::id`].
     pub property: String,
-    /// Each room and each room type at most once.
+    /// Each room at most once. Rooms with the same room type share its availability, and the first ones are offered first.
     pub rooms: Vec<RoomMapping>,
 }
 
@@ -271,4 +308,17 @@ pub enum DifferenceKind {
         channel: String,
         id: String,
     },
+    /// The channel manager keeps another value on some of these nights. It is written again after growing pauses.
+    Refused(MissCause),
+}
+
+/// The way in which a value that was read back differs from the written one. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum MissCause {
+    FewerRooms,
+    MoreRooms,
+    Restrictions,
+    OtherPrice,
+    /// A closed rate still has its price.
+    PriceKept,
 }

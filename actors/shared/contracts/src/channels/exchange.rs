@@ -4,8 +4,8 @@ use domain::{Currency, Date, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{ChannelBooking, Credits, DifferenceKind, FailureKind, RemoteProperty};
-use crate::reservations::Nights;
+use super::{ChannelBooking, Credits, DifferenceKind, FailureKind, MissCause, RemoteProperty};
+use crate::reservations::{BookingPreview, Nights};
 
 const SELF: Access = Access::services(&["channels"]);
 
@@ -17,6 +17,17 @@ pub struct AnnounceWrite {
     pub exchange: u128,
     /// By the id of the room at the channel manager.
     pub rooms: Vec<(String, Nights)>,
+}
+
+/// Stores tokens that have replaced the earlier ones at the channel manager, even if their exchange is obsolete. Refused if the
+/// connection has got others meanwhile.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = SELF)]
+pub struct StoreCredential {
+    pub hotel: HotelId,
+    /// Both are sealed.
+    pub replaced: String,
+    pub credential: String,
 }
 
 /// Ends an exchange.
@@ -34,6 +45,8 @@ pub struct ExchangeReport {
     /// New tokens, sealed.
     pub credential: Option<String>,
     pub properties: Option<Vec<RemoteProperty>>,
+    /// With `properties`: the id of the account, whose hotels share its credits.
+    pub account: Option<String>,
     pub credits: Option<Credits>,
     /// The first one.
     pub failure: Option<(FailureKind, String)>,
@@ -44,6 +57,7 @@ pub struct ExchangeReport {
     pub rooms: Vec<RoomReport>,
     /// The announced writes that cannot take effect later.
     pub writes_ended: u32,
+    pub preview: Option<BookingPreview>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +81,29 @@ pub struct SentNight {
     /// These two are hashes.
     pub restrictions: Option<u64>,
     pub prices: Option<u64>,
+    /// Whether the last write was refused, and was not read back yet.
+    pub is_rejected: bool,
+    /// In the order of [`Self::values`].
+    pub misses: [Option<Miss>; 3],
+}
+
+impl SentNight {
+    /// The availability, the restrictions and the prices, in one form.
+    pub fn values(&self) -> [Option<u64>; 3] {
+        [self.available.map(|rooms| u64::from(rooms.unsigned_abs())), self.restrictions, self.prices]
+    }
+}
+
+/// One of [`SentNight::values`] was read back differently, and has not been right since.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Miss {
+    pub cause: MissCause,
+    pub expected: u64,
+    pub read: Option<u64>,
+    /// How often in a row, with this cause.
+    pub times: u32,
+    /// Before this time, `expected` is not written over `read`.
+    pub retry_at: Timestamp,
 }
 
 /// One page of bookings.
@@ -121,6 +158,8 @@ pub struct SeenPart {
     pub room: String,
     /// `None` if its dates cannot be read.
     pub nights: Option<Nights>,
+    /// The rooms that it takes there.
+    pub units: u32,
     pub modified_at: Timestamp,
     /// A hash of its content, because two changes can have one time.
     pub digest: u64,

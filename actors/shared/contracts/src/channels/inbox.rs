@@ -36,7 +36,7 @@ pub enum MessageStatus {
     /// See [`BookingOutcome::problems`].
     NeedsStaff,
     Applied,
-    /// By staff, or because the booking is that of another sender.
+    /// By staff, because the booking is that of another sender, or because the dates of a request have passed.
     Dismissed,
 }
 
@@ -128,6 +128,13 @@ pub enum Resolution {
     Pick(Side),
     /// Staff deals with it by hand. The part that was applied stays.
     Dismiss,
+    /// For all doubts of the message. An amount that is `None` stays as it was read.
+    Accept(Box<ChannelAmounts>),
+    /// Whether the import of a [`Problem::Resembles`] is this booking.
+    Pair {
+        reservation: ReservationId,
+        is_same: bool,
+    },
 }
 
 /// The result of an [`ApplyChannelBooking`](crate::reservations::ApplyChannelBooking).

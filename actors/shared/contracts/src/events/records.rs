@@ -49,6 +49,7 @@ pub enum LineKind {
     PaidElsewhere,
     Chargeback,
     WriteOff,
+    Share,
 }
 
 impl LineKind {
@@ -66,6 +67,7 @@ impl LineKind {
             Self::PaidElsewhere => "paid_elsewhere",
             Self::Chargeback => "chargeback",
             Self::WriteOff => "write_off",
+            Self::Share => "share",
         }
     }
 }
@@ -81,11 +83,13 @@ impl PostedLine {
             FolioItem::Refund { payment, .. } => (LineKind::Refund, Some(payment)),
             FolioItem::Extra { .. } => (LineKind::Extra, None),
             FolioItem::Incidental { .. } => (LineKind::Incidental, None),
-            FolioItem::PaidElsewhere | FolioItem::PaidBack { .. } | FolioItem::Collected => {
-                (LineKind::PaidElsewhere, None)
-            }
+            FolioItem::PaidElsewhere
+            | FolioItem::PaidAtChannel
+            | FolioItem::PaidBack { .. }
+            | FolioItem::Collected => (LineKind::PaidElsewhere, None),
             FolioItem::Chargeback { payment } => (LineKind::Chargeback, Some(payment)),
             FolioItem::WriteOff { .. } => (LineKind::WriteOff, None),
+            FolioItem::Share { .. } => (LineKind::Share, None),
         };
         let tax = line.taxes.iter().map(|tax| tax.amount).sum();
         let FolioLine { date, amount, reverses, stay, payer, moved_from, .. } = *line;

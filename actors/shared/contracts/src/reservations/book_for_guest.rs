@@ -4,7 +4,7 @@ use domain::{Date, RoomId};
 use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Guest, GuestDetails, Quote, Reservation, Source};
+use super::{Guest, GuestDetails, PortalEntry, Quote, Reservation, Source};
 use crate::payments::{BankMode, HotelMethod};
 
 /// The number of days by which a booking that staff makes can begin before the business date.
@@ -67,6 +67,9 @@ pub struct DeskTerms {
     /// Makes the booking an option until the end of this day, between today and the day of arrival. A booking
     /// with a total of 0 is confirmed regardless.
     pub option_until: Option<Date>,
+    /// The portal that has sold the stay. The booking then has no compulsory charges, no deposit and no confirmation by mail, like one
+    /// from a message, and it can overbook. Only with [`DeskPayment::AtHotel`] or [`DeskPayment::Deposit`], and not for an option, a day use or a block.
+    pub portal: Option<PortalEntry>,
 }
 
 /// How a booking made by staff is paid. The cancellation policy's fees apply in every case. Stored: variants
@@ -94,7 +97,8 @@ impl Reservation {
     /// If staff has entered it after it began, the time until which it can be cancelled even if it is over. `booked_on` is the business
     /// date of its creation.
     pub fn late_entry_cancellable_until(&self, booked_on: Date) -> Option<Timestamp> {
-        let is_late = matches!(self.origin.source, Source::FrontDesk) && self.dates().check_in() < booked_on;
+        let is_of_staff = matches!(self.origin.source, Source::FrontDesk) || self.is_entered_by_hand();
+        let is_late = is_of_staff && self.dates().check_in() < booked_on;
         is_late.then(|| self.created_at().plus_secs(i64::from(LATE_ENTRY_DAYS) * 86_400))
     }
 }

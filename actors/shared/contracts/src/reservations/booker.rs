@@ -30,7 +30,7 @@ pub struct Booker {
 }
 
 /// The guest who stays.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Guest {
     /// 1 to 120 characters.
     #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]

@@ -12,9 +12,13 @@ use super::{Guest, InvalidField};
 pub const CHANNEL_STAYS_MAX: usize = 50;
 /// The maximum number of nights from a booking's first arrival to its last departure.
 pub const CHANNEL_NIGHTS_MAX: i32 = 6 * StayDates::NIGHTS_MAX;
+/// The maximum number of a booking's doubts, and of the charges within its price.
+pub const CHANNEL_ITEMS_MAX: usize = 20;
+/// The name of a tourist tax that neither the hotel nor the sender has named.
+pub const TOURIST_TAX_NAME: &str = "Tourist tax";
 
 /// One complete revision of a booking. Any values are accepted: see [`Self::cleaned`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ChannelBooking {
     /// The name of the portal in reports: `booking.com`.
     #[impersonal]
@@ -24,13 +28,14 @@ pub struct ChannelBooking {
     pub id: String,
     /// Grows with each change.
     pub revision: u64,
-    pub is_cancelled: bool,
+    #[impersonal]
+    pub status: ChannelStatus,
     pub guest: Guest,
     pub country: Option<String>,
     pub requests: Option<String>,
     /// One per room, except rooms that were cancelled individually. May be empty for a cancellation.
     pub stays: Vec<ChannelStay>,
-    /// If `None`, there is no fee until staff enters one.
+    /// Also that of a no-show. If `None`, there is no fee until staff enters one.
     pub cancellation_fee: Option<Money>,
     pub commission: Option<Money>,
     /// The amount that the portal collects. If `None`, it is the total with the fee for [`ChannelPayment::AtChannel`], and otherwise 0.
@@ -39,6 +44,90 @@ pub struct ChannelBooking {
     pub payment: ChannelPayment,
     #[impersonal]
     pub tourist_tax: ChannelTouristTax,
+    /// The amount that was paid to the hotel at the channel manager, less refunds. `None` is 0, except without stays: then it is as before.
+    pub paid: Option<Money>,
+    /// The parts of the stays' totals that are not for the rooms.
+    pub included: Vec<IncludedCharge>,
+    /// Only for [`ChannelPayment::VirtualCard`].
+    #[impersonal]
+    pub card: VirtualCard,
+    /// While there are any, rooms are taken but not released, and no amount changes.
+    pub doubts: Vec<Doubt>,
+    /// It had ended before the connection was first switched on, so it is no sale.
+    pub is_history: bool,
+}
+
+impl ChannelBooking {
+    pub fn is_cancelled(&self) -> bool {
+        self.status == ChannelStatus::Cancelled
+    }
+
+    /// Whether the stay does not take place.
+    pub fn has_ended(&self) -> bool {
+        matches!(self.status, ChannelStatus::Cancelled | ChannelStatus::NoShow)
+    }
+
+    /// Whether it is known to be a request. A booking with an unknown status may be a sale.
+    pub fn is_request(&self) -> bool {
+        self.status == ChannelStatus::Requested && self.doubts.iter().all(|one| one.kind != DoubtKind::Status)
+    }
+}
+
+/// The status of a [`ChannelBooking`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChannelStatus {
+    /// A request, or a place on a waiting list. It holds its rooms, and is no sale.
+    Requested,
+    #[default]
+    Confirmed,
+    Cancelled,
+    /// The guest has not come. Before the day of arrival, or without a reservation, it counts as a cancellation.
+    NoShow,
+}
+
+/// A charge within the price of a [`ChannelBooking`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct IncludedCharge {
+    /// A tourist tax replaces the hotel's own. Any other charge stays part of the nightly prices.
+    pub is_tourist_tax: bool,
+    /// The sender's text: `Cleaning fee`.
+    #[impersonal]
+    pub name: String,
+    pub amount: Money,
+}
+
+/// What is known of a portal's virtual card. It is not money.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VirtualCard {
+    /// If `None`, it covers the price and the fee.
+    pub amount: Option<Money>,
+    /// The first day on which it can be charged. If `None`, that is the day of arrival.
+    pub chargeable_from: Option<Date>,
+}
+
+/// Something in a booking that was not understood.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+pub struct Doubt {
+    #[impersonal]
+    pub kind: DoubtKind,
+    /// The sender's name of the field: `invoiceItems`.
+    #[impersonal]
+    pub field: String,
+    /// The sender's own value, for staff to read.
+    pub value: String,
+}
+
+/// The kind of a [`Doubt`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DoubtKind {
+    /// The booking's status is then [`ChannelStatus::Requested`].
+    Status,
+    /// A charge, a payment or a note.
+    Item,
+    /// An amount that cannot be read, or that contradicts another.
+    Figure,
+    /// The parts do not add up to the price.
+    Sum,
 }
 
 /// One room of a [`ChannelBooking`].
@@ -122,14 +211,32 @@ impl Origin {
     }
 }
 
-/// The identity of a booking within its hotel. `Booking.com`, `BookingCom` and `booking` are one channel.
+/// The identity of a booking within its hotel. `Booking.com`, `BookingCom` and `booking` are one channel, and the id
+/// counts as its [`plain_number`].
 pub fn booking_key(channel: &str, id: &str) -> u128 {
     let mut name = lower_case(channel);
     name.retain(|letter| !letter.is_ascii() || letter.is_ascii_alphanumeric());
     let name = name.strip_prefix("www").unwrap_or(&name);
     let name = name.strip_suffix("com").unwrap_or(name);
     let name = if name.is_empty() { channel } else { name };
-    codec::hash128(&[&codec::hash128(&[name.as_bytes()]).to_be_bytes(), id.as_bytes()])
+    codec::hash128(&[&codec::hash128(&[name.as_bytes()]).to_be_bytes(), plain_number(id).as_bytes()])
+}
+
+/// A portal's number in capitals, without spaces and dots: `1234.567.890` is `1234567890`. A suffix after a slash stays as it is, and
+/// so does an id with other signs, such as a feed's UID.
+pub fn plain_number(id: &str) -> String {
+    /// In a shorter number, a dot has a meaning: `12.1` is not `121`.
+    const GROUPED_CHARS_MIN: usize = 7;
+    let (number, suffix) = id.split_at(id.find('/').unwrap_or(id.len()));
+    let mut plain: String = number.chars().filter(|letter| !is_space(*letter)).collect();
+    if !plain.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-')) {
+        return id.to_owned();
+    }
+    if plain.bytes().filter(u8::is_ascii_alphanumeric).count() >= GROUPED_CHARS_MIN {
+        plain.retain(|letter| letter != '.');
+    }
+    plain.make_ascii_uppercase();
+    plain + suffix
 }
 
 /// The decisions that staff have made to resolve a booking's problems.
@@ -139,6 +246,34 @@ pub struct Decisions {
     pub rooms: Vec<(String, RoomTypeId)>,
     pub rates: Vec<ExchangeRate>,
     pub side: Option<Side>,
+    pub acceptance: Option<Box<Acceptance>>,
+    /// The booking has never been more than a request, so its end leaves nothing. The inbox sets this, not staff.
+    pub was_only_requested: bool,
+    /// The answers to [`Problem::Resembles`]: whether that import is this booking.
+    pub pairs: Vec<(ReservationId, bool)>,
+}
+
+/// The answer of staff to a booking's doubts. It holds for revisions that have no other doubts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Acceptance {
+    /// A checksum of each doubt, too short to identify anybody.
+    pub doubts: Vec<u32>,
+    /// They replace the amounts that were read.
+    pub entered: ChannelAmounts,
+    /// A checksum of the amounts that were read, with the status and the dates. Entered amounts hold only while it is the same.
+    pub basis: u32,
+}
+
+/// The amounts of a whole [`ChannelBooking`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChannelAmounts {
+    pub total: Option<Money>,
+    /// Within the total.
+    pub tourist_tax: Option<Money>,
+    pub collected: Option<Money>,
+    pub paid: Option<Money>,
+    pub cancellation_fee: Option<Money>,
+    pub commission: Option<Money>,
 }
 
 /// Two positive amounts of equal value: in the portal's currency, and in the hotel's.
@@ -210,6 +345,16 @@ pub enum Problem {
     /// The values are not valid for a reservation. The message can only be dismissed.
     #[impersonal]
     Invalid(InvalidField),
+    /// It is a request. Its rooms are held until a later message, its dismissal, or the day after its departure.
+    Requested,
+    /// See [`ChannelBooking::doubts`].
+    NotUnderstood,
+    /// An import with another number may be this booking. Until staff decides, nothing is applied, and the rooms of both are taken.
+    #[impersonal]
+    Resembles {
+        reservation: ReservationId,
+        stay: StaySummary,
+    },
 }
 
 /// The front desk and the portal made conflicting changes. Until staff decide, the desk's version applies and

@@ -5,11 +5,15 @@ use domain::input::{Country, Email, Phone};
 use domain::text::is_space;
 use input::{Faults, Input};
 
-use super::channel_booking::{CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX, ChannelBooking};
+use super::channel_booking::{
+    CHANNEL_ITEMS_MAX, CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX, ChannelBooking, Doubt, DoubtKind,
+};
+use super::channel_doubts::sum;
 use super::{CHILD_AGE_MAX, EXTERNAL_ID_CHARS_MAX};
 
 const NAME_CHARS_MAX: usize = 120;
 const REQUESTS_CHARS_MAX: usize = 1_000;
+const DOUBT_CHARS_MAX: usize = 200;
 /// The most people in one room.
 const GUESTS_MAX: u32 = 20;
 /// The number of digits of a card.
@@ -45,6 +49,28 @@ impl ChannelBooking {
                 stay.adults.saturating_add(grown_up).clamp(stay.children.is_empty().into(), GUESTS_MAX);
             stay.children.truncate((GUESTS_MAX - stay.adults) as usize);
             stay.nights.truncate(CHANNEL_NIGHTS_MAX as usize + 1);
+        }
+        self.included.retain(|charge| charge.amount.amount > 0);
+        let included = sum(self.included.iter().map(|charge| charge.amount));
+        let exceeds_total = included.zip(self.amounts().total).is_some_and(|(included, total)| {
+            included.currency == total.currency && included.amount > total.amount
+        });
+        let is_wrong = (exceeds_total && !self.has_ended()) || self.included.len() > CHANNEL_ITEMS_MAX;
+        self.included.truncate(CHANNEL_ITEMS_MAX);
+        for charge in &mut self.included {
+            charge.name = name(&charge.name).unwrap_or_else(|| "?".to_owned());
+        }
+        if is_wrong && self.doubts.iter().all(|doubt| doubt.kind != DoubtKind::Sum) {
+            let names: Vec<_> = self.included.iter().map(|charge| charge.name.as_str()).collect();
+            let value = names.join(", ");
+            self.doubts.push(Doubt { kind: DoubtKind::Sum, field: "included".to_owned(), value });
+        }
+        // A doubt about the status decides what the booking is, so it is never cut off.
+        self.doubts.sort_by_key(|doubt| doubt.kind != DoubtKind::Status);
+        self.doubts.truncate(CHANNEL_ITEMS_MAX);
+        for doubt in &mut self.doubts {
+            doubt.field = id(&doubt.field).unwrap_or_default();
+            doubt.value = line(&without_card_numbers(&doubt.value), DOUBT_CHARS_MAX).unwrap_or_default();
         }
         self
     }

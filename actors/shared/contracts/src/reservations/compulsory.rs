@@ -13,7 +13,14 @@ impl Quote {
         self.with_charges_after(&[], 0, &[], hotel)
     }
 
-    /// The same for a change to `booked`. Existing rooms keep their extras at the agreed prices, and get new
+    /// The quote for a stay that a portal has sold, whose price includes everything that the guest must pay for.
+    #[must_use]
+    pub fn without_compulsory_charges(self) -> Self {
+        let extras = self.extras.iter().filter(|one| !one.is_compulsory()).cloned().collect();
+        self.with_extras(extras)
+    }
+
+    /// [`Self::with_compulsory_charges`] for a change to `booked`. Existing rooms keep their extras at the agreed prices, and get new
     /// compulsory charges only if they move to a room type that has others. Added rooms get the current
     /// charges.
     #[must_use]

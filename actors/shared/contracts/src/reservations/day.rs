@@ -58,7 +58,7 @@ pub struct BookingSummary {
     pub is_day_use: bool,
     pub currency: Currency,
     pub balance: i64,
-    /// [`Reservation::due_from_guest`].
+    /// [`Reservation::due_from_guest`] without the part of a virtual card. A task to collect that part has it.
     pub due: i64,
     /// [`Reservation::owed_to_guest`].
     pub owed: i64,
@@ -68,6 +68,7 @@ pub struct BookingSummary {
     pub deposit: Option<(i64, Date)>,
     /// [`Reservation::open_dispute`].
     pub dispute: Option<crate::payments::DisputeState>,
+    pub source: super::Source,
 }
 
 impl std::fmt::Debug for Occupant {
@@ -100,6 +101,7 @@ impl ListedStay {
     pub fn new(of: &Reservation, stay: &Stay, status: StayStatus, date: Date) -> Self {
         let takes_place = !matches!(status, StayStatus::Cancelled | StayStatus::NoShow);
         let night = stay.night_around(date);
+        let card = of.due_from_virtual_card();
         Self {
             occupant: Occupant {
                 reservation: of.id,
@@ -125,11 +127,12 @@ impl ListedStay {
                 is_day_use: of.terms.is_day_use,
                 currency: of.currency,
                 balance: of.folio.balance(),
-                due: of.due_from_guest(),
+                due: (of.due_from_guest() - card).max(0),
                 owed: of.owed_to_guest(),
-                due_from_booker: of.due_from(Payer::Booker),
+                due_from_booker: (of.due_from(Payer::Booker) - card).max(0),
                 deposit: of.deposit_due_on().map(|date| (of.deposit_due(), date)),
                 dispute: of.open_dispute(),
+                source: of.origin.source.clone(),
             },
         }
     }

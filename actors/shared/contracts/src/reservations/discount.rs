@@ -21,12 +21,13 @@ impl FolioLine {
     pub const fn is_reducible(&self) -> bool {
         self.item.is_charge()
             && !self.item.is_discount()
+            && !self.item.is_share()
             && self.amount > 0
             && self.reverses.is_none()
             && self.liability.is_none()
     }
 
-    /// Whether it is a discount or waives a fee, or reverses such a line.
+    /// Whether it is a discount or a share, or waives a fee, or reverses such a line.
     pub fn is_reducing(&self) -> bool {
         !self.reduces.is_empty()
     }
@@ -40,10 +41,10 @@ impl FolioLine {
 }
 
 impl Folio {
-    /// The amount of each unreversed charge after discounts, by line number.
+    /// The amount of each unreversed charge after discounts and the shares of other payers, by line number.
     pub fn remainders(&self) -> BTreeMap<u32, i64> {
         let mut remainders = BTreeMap::new();
-        for (number, line) in self.standing() {
+        for (number, line) in self.standing().filter(|(_, line)| !line.is_taken_over()) {
             if line.is_reducible() {
                 remainders.insert(number, line.amount);
             }
@@ -62,6 +63,11 @@ impl Folio {
         let counts = |reduced: &FolioLine| wanted(&reduced.item);
         let shares = line.reduces.iter().filter(|share| self.line(share.line).is_some_and(counts));
         shares.map(|share| share.amount).sum()
+    }
+
+    /// Whether a line is a share of a room night. The payers of such nights share their fee too.
+    pub fn splits_night(&self, line: &FolioLine) -> bool {
+        line.item.is_share() && self.amount_for(line, FolioItem::is_room_night) != 0
     }
 
     /// [`Self::sum_of`], less the [discounts on these lines](Self::amount_for).

@@ -24,7 +24,7 @@ pub enum Source {
     Channel {
         name: String,
         id: String,
-        /// The latest revision received.
+        /// The latest revision received; 0 if staff has entered the booking.
         revision: u64,
         /// In minor units.
         commission: i64,
@@ -114,6 +114,11 @@ pub struct ExternalDetails {
     /// The portal's commission on an imported booking, in minor units. It is posted only if the stay is not
     /// over; otherwise it was settled in the previous system.
     pub commission: i64,
+    /// The part of [`ExternalReservation::paid`] that the portal of an imported booking has collected. Like the commission, it goes
+    /// to the portal's account only if the stay is not over.
+    pub collected: i64,
+    /// See [`ChannelPayment::VirtualCard`](crate::channels::ChannelPayment::VirtualCard).
+    pub has_virtual_card: bool,
 }
 
 /// An incidental or a fee. Discounts are deducted from the prices that they reduce.
@@ -203,9 +208,15 @@ pub struct Recorded {
 pub enum RecordOutcome {
     Created,
     Unchanged,
-    /// It already exists with different dates, or is cancelled on one side only. It is left unchanged.
+    /// It already exists with different dates or less paid, or is cancelled on one side only. It is left unchanged.
     Differs,
     /// It matches a stay created from a closure. That stay gets its booking number, and any details that the
     /// front desk has not entered.
     Completed,
+    /// Only in a preview: a portal's booking with another number may be this one. `is_certain`: all their details agree. Recording
+    /// creates it all the same, so the caller decides.
+    Resembles {
+        reservation: ReservationId,
+        is_certain: bool,
+    },
 }

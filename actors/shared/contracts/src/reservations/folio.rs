@@ -3,6 +3,7 @@
 //! | Line | Changes | Leaves alone |
 //! |---|---|---|
 //! | charge, discount | revenue, taxes, a balance | money |
+//! | the two lines of a share | two balances | revenue, taxes, money |
 //! | payment, refund, chargeback | money, a balance | revenue, taxes |
 //! | transfer to a portal | a balance, the portal's account | revenue, taxes, money |
 //! | write-off | an expense, a balance | revenue, taxes, money |
@@ -62,11 +63,11 @@ pub struct FolioLine {
     /// Of a gift voucher or a tip: the account that it goes to instead of revenue.
     #[impersonal]
     pub liability: Option<Liability>,
-    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are the sum of theirs.
+    /// Of a discount, a waived fee or a [`FolioItem::Share`]: its part of each line that it reduces. Its `taxes` are the sum of theirs.
     #[impersonal]
     pub reduces: Vec<Reduction>,
     /// Of the reversal and the new line by which a discount has followed its charges, or a write-off has shrunk: the number of its first
-    /// line.
+    /// line. A share follows in the same way, and its positive line always has this number.
     pub replaces: Option<u32>,
     /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only staff are shown it.
     pub reason: Option<String>,
@@ -117,7 +118,7 @@ pub enum FolioItem {
     },
     /// Money that was paid in a former system. Negative, unless it corrects an earlier line.
     PaidElsewhere,
-    /// Staff has paid back money that was paid in a former system. Positive, unless it corrects an earlier line.
+    /// Staff has paid back money that was paid in a former system or at a channel manager. Positive, unless it corrects an earlier line.
     #[impersonal]
     PaidBack { method: crate::payments::HotelMethod },
     /// A transfer to the account of the portal that collects the amount. Negative, unless it lowers an earlier one.
@@ -127,6 +128,12 @@ pub enum FolioItem {
     /// Negative for an amount that the hotel will not get, and positive for a small credit that it keeps.
     #[impersonal]
     WriteOff { kind: WriteOffKind },
+    /// Money that was paid to the hotel at its channel manager. Negative, unless it lowers an earlier line.
+    PaidAtChannel,
+    /// A part of one night or extra that another payer has taken over; the charge's own line stays whole. It is a pair of lines that
+    /// both [name](FolioLine::reduces) the charge: a negative one for its payer, and then the opposite for `to`.
+    #[impersonal]
+    Share { to: Payer },
 }
 
 impl FolioItem {
@@ -137,6 +144,14 @@ impl FolioItem {
             Self::Extra { extra, .. } => (None, Some(*extra)),
             _ => (None, None),
         }
+    }
+
+    pub const fn is_room_night(&self) -> bool {
+        matches!(self, Self::RoomNight { .. })
+    }
+
+    pub const fn is_share(&self) -> bool {
+        matches!(self, Self::Share { .. })
     }
 
     /// Whether it is the price or a tax of a night.
@@ -154,9 +169,9 @@ impl FolioItem {
             || self.is_paid_elsewhere()
     }
 
-    /// Whether it is about money that a portal or a former system has taken.
+    /// Whether it is about money that a portal, a channel manager or a former system has taken.
     pub const fn is_paid_elsewhere(&self) -> bool {
-        matches!(self, Self::PaidElsewhere | Self::PaidBack { .. } | Self::Collected)
+        matches!(self, Self::PaidElsewhere | Self::PaidBack { .. } | Self::Collected | Self::PaidAtChannel)
     }
 
     pub fn is_refund_of(&self, id: PaymentId) -> bool {
@@ -249,10 +264,15 @@ impl FolioLine {
         self.moved_from.is_some() && self.reverses.is_some()
     }
 
-    /// Whether staff can split it, provided that it has not been reversed. Nights, their taxes, extras and the price of a day use are
-    /// posted again whenever the stay changes, so each stays one line.
+    /// Whether staff can split it, provided that it has not been reversed. A night or an extra is posted again whenever the stay
+    /// changes, so it stays one line and gets a [`FolioItem::Share`].
     pub fn is_splittable(&self) -> bool {
-        self.is_reducible() && (self.item.is_fee() || (self.item.is_incidental() && !self.is_day_price()))
+        self.is_reducible() && !matches!(self.item, FolioItem::Tax { .. }) && !self.is_day_price()
+    }
+
+    /// Whether it is the line of a share for the payer who takes it over, or the reversal of that line.
+    pub fn is_taken_over(&self) -> bool {
+        matches!(self.item, FolioItem::Share { to } if to == self.payer)
     }
 
     /// Whether it reverses a charge that two parts replace.
@@ -278,20 +298,27 @@ impl FromIterator<FolioLine> for Folio {
 }
 
 impl Folio {
-    /// The sum of the lines whose item is `wanted`.
+    /// The item of a line, or that of its charge if it is a share.
+    fn item_of<'a>(&'a self, line: &'a FolioLine) -> &'a FolioItem {
+        let shared = line.reduces.first().filter(|_| line.item.is_share());
+        &shared.and_then(|share| self.line(share.line)).unwrap_or(line).item
+    }
+
+    /// The sum of the lines whose item is `wanted`. A share counts as its charge.
     pub fn sum(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
-        self.lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
+        self.lines.iter().filter(|line| wanted(self.item_of(line))).map(|line| line.amount).sum()
     }
 
     /// [`Self::sum`] without the lines that a company pays.
     pub fn sum_of_guests(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
-        let lines = self.lines.iter().filter(|line| line.payer.company().is_none() && wanted(&line.item));
+        let lines =
+            self.lines.iter().filter(|line| line.payer.company().is_none() && wanted(self.item_of(line)));
         lines.map(|line| line.amount).sum()
     }
 
     /// [`Self::sum`] of the lines of one payer.
     pub fn sum_of(&self, payer: Payer, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
-        let lines = self.lines.iter().filter(|line| line.payer == payer && wanted(&line.item));
+        let lines = self.lines.iter().filter(|line| line.payer == payer && wanted(self.item_of(line)));
         lines.map(|line| line.amount).sum()
     }
 
@@ -348,6 +375,11 @@ impl Folio {
     /// The money that was paid in a former system, including any that was paid back here.
     pub fn paid_before(&self) -> i64 {
         -self.sum(|item| matches!(item, FolioItem::PaidElsewhere))
+    }
+
+    /// The money that was paid at the channel manager, including any that was paid back here.
+    pub fn paid_at_channel(&self) -> i64 {
+        -self.sum(|item| matches!(item, FolioItem::PaidAtChannel))
     }
 
     /// The sum of the room nights from `date` on: the most that an early departure can cost.

@@ -19,12 +19,12 @@ pub enum BeyondCredit {
 /// [`RequestRefund`](crate::payments::RequestRefund), in minor units.
 ///
 /// A repeat with the same idempotency key gets the stored reply. If the second step never follows, the discount stays, and any credit
-/// that it has made is a task.
+/// that it has made is a task. Only a discount is sensitive here: the refund itself is checked and logged by `payments`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = i64,
     route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE),
 )]
 pub struct PrepareRefund {
     pub reservation: ReservationId,

@@ -187,6 +187,14 @@ pub enum InvalidField {
     BooksInUse,
     /// The export's current business day is more than a year ago, or in the future.
     BooksOutOfDate,
+    /// Another reservation has this portal and number.
+    PortalNumberTaken { booking: super::BookingNumber },
+    /// See [`DeskTerms::portal`](super::DeskTerms::portal).
+    PortalTerms,
+    /// See [`Reservation::may_set_portal`](super::Reservation::may_set_portal).
+    SourceFixed,
+    /// It came from a feed or a file, so it cannot become a booking of the front desk.
+    PortalRequired,
 }
 
 impl InvalidField {
@@ -260,6 +268,8 @@ impl InvalidField {
             Self::Commission => "commission",
             Self::Paid => "paid",
             Self::ExternalId { .. } => "reference",
+            Self::PortalNumberTaken { .. } => "external_id",
+            Self::PortalTerms | Self::SourceFixed | Self::PortalRequired => "portal",
             Self::NotArrived => "status",
             Self::TooManyReservations { .. } => "items",
             Self::Line { of, .. } | Self::CountryOf { of } => of.pointer(),

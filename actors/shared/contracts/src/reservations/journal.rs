@@ -70,6 +70,8 @@ pub enum LedgerAccount {
     MovedCredit,
     /// The revenue and expenses of earlier fiscal years. Only [balances](Balances::carry_forward) have it, and no entry.
     RetainedEarnings,
+    /// Payments at the channel manager, until the accountant finds them on a statement.
+    ChannelClearing,
 }
 
 impl LedgerAccount {
@@ -145,6 +147,7 @@ impl JournalPosting {
             LedgerAccount::Commission => "commission",
             LedgerAccount::Clearing { method } => return format!("clearing:method:{method}"),
             LedgerAccount::MovedCredit => "moved_credit",
+            LedgerAccount::ChannelClearing => "clearing:channel_manager",
             LedgerAccount::Cash => "cash",
             LedgerAccount::Terminal => "terminal",
             LedgerAccount::Bank => "transfers",
@@ -209,7 +212,7 @@ pub enum Subject {
     Refund {
         payment: PaymentId,
     },
-    /// Money that was paid in a former system, or that staff has paid back of it.
+    /// Money that was paid in a former system or at a channel manager, or that staff has paid back of it.
     PaidElsewhere,
     /// The amount that a portal collects.
     Collected,

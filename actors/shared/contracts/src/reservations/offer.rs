@@ -204,6 +204,8 @@ pub struct GetOffers {
     pub changed_room: Option<u16>,
     /// For a new booking by staff: restrictions and closed nights do not apply. The limit of rooms still does.
     pub overrides_restrictions: bool,
+    /// For staff who enter a [portal's booking](super::DeskTerms::portal): neither restrictions nor the limit of rooms apply.
+    pub includes_sold_out: bool,
     /// For a new booking by staff: includes the company's private rate plans. Guests enter the company's code
     /// as `promo_code` instead.
     pub company: Option<domain::CompanyId>,
@@ -227,6 +229,7 @@ impl GetOffers {
             chosen_rooms: Vec::new(),
             changed_room: None,
             overrides_restrictions: false,
+            includes_sold_out: false,
             company: None,
             block: None,
         }

@@ -91,17 +91,18 @@ pub struct MoveLines {
     pub expect: Option<u32>,
 }
 
-/// Splits a charge that [can be split](FolioLine::is_splittable) and is on no valid invoice. It is reversed, and two new lines share its
-/// amount, its taxes and its discounts. No sum of the whole folio changes.
+/// Splits a charge that [can be split](FolioLine::is_splittable) and is on no valid invoice. An incidental or a fee is reversed, and
+/// two new lines share its amount, its taxes and its discounts. A night or an extra gets a [`FolioItem::Share`] for another payer, and
+/// keeps its discounts. No sum of the whole folio changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct SplitLine {
     pub reservation: ReservationId,
     /// A charge that was moved before can be identified by any of its numbers.
     pub line: u32,
-    /// The amount of one part, in minor units, with its taxes and before discounts. The other part has the rest.
+    /// The amount of one part, in minor units, with its taxes. The other part has the rest.
     pub amount: i64,
-    /// The payer of `amount`, as by [`MoveLines`]. `None` keeps the payer.
+    /// The payer of `amount`, as by [`MoveLines`]. `None` keeps the payer, which a night or an extra cannot.
     pub payer: Option<Payer>,
     /// The version that the reservation must have.
     pub expect: Option<u32>,

@@ -1,10 +1,12 @@
 //! The requests with which `channels` applies portals' bookings, and the portal's version of a reservation.
 
-use domain::{ChannelMessageId, HotelId, RatePlanId, RoomTypeId, StayDates};
+use domain::{ChannelMessageId, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates};
 use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::channel_booking::{ChannelBooking, ChannelPayment, ChannelTouristTax, Decisions, Origin};
+use super::channel_booking::{
+    ChannelBooking, ChannelPayment, ChannelTouristTax, Decisions, IncludedCharge, Origin,
+};
 use super::{PortalMoney, Reservation, Source};
 
 /// Creates or revises the reservations of a portal's booking. It is never refused: `channels` gets the outcome as an event.
@@ -33,6 +35,36 @@ pub struct DismissChannelBooking {
     pub id: String,
 }
 
+/// Finds out which of a channel manager's bookings the hotel has already. It changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = BookingPreview, route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+pub struct PreviewChannelBookings {
+    pub hotel: HotelId,
+    /// One page of them.
+    pub bookings: Vec<ChannelBooking>,
+}
+
+/// What a channel manager's current and future bookings would become.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookingPreview {
+    pub new: u32,
+    pub known: u32,
+    /// They would wait for staff with [`Problem::Resembles`](super::channel_booking::Problem::Resembles).
+    pub doubtful: u32,
+    pub pairs: Vec<DoubtfulPair>,
+    /// Whether the channel manager has further bookings, which were not read.
+    pub is_partial: bool,
+}
+
+/// A portal's booking, and an import that may be the same.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DoubtfulPair {
+    pub channel: String,
+    pub id: String,
+    pub reservation: ReservationId,
+    pub check_in: Date,
+}
+
 /// The portal's latest version of a reservation. A revision applies only its differences from this, so
 /// changes made at the front desk are kept.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
@@ -53,6 +85,11 @@ pub struct PortalRecord {
     pub payment: ChannelPayment,
     #[impersonal]
     pub tourist_tax: ChannelTouristTax,
+    /// The charges other than tourist taxes that are within the nightly prices, as the portal has stated them.
+    #[impersonal]
+    pub included: Vec<IncludedCharge>,
+    /// Whether the portal's latest message was a no-show.
+    pub is_no_show: bool,
     /// Whether the reservation came from a former system before the portal's first message.
     pub was_imported: bool,
     /// The ids that the reservation had before the portal's: a provisional one, or that of an import. They still lead to it.
@@ -74,6 +111,8 @@ pub struct PortalStay {
     pub children: Vec<u8>,
     /// The price of each night with its taxes, in minor units of the hotel's currency.
     pub gross: Vec<i64>,
+    /// The part of `gross` that the portal has stated as tourist tax. If it is 0, the hotel's own taxes apply.
+    pub tourist_tax: i64,
     /// The [prices](super::Night::price) derived from `gross`. A night with a different price was repriced at
     /// the front desk.
     pub prices: Vec<i64>,

@@ -12,7 +12,7 @@ use domain::{CompanyId, Date};
 use serde::{Deserialize, Serialize};
 
 use super::channel_booking::{ChannelPayment, booking_key};
-use super::{FeeKind, FolioItem, FolioLine, Payer, Reservation, Source, Status, Stay, StayStatus};
+use super::{FeeKind, Folio, FolioItem, FolioLine, Payer, Reservation, Source, Status, Stay, StayStatus};
 use crate::payments::HotelMethod;
 
 /// The amounts of a portal's booking, in minor units.
@@ -20,12 +20,27 @@ use crate::payments::HotelMethod;
 pub struct PortalMoney {
     /// The amount that the portal collects, by its latest message. A message that repeats it leaves a correction by staff alone.
     pub stated: i64,
-    /// The amount that it collects, after corrections. Money that was paid in a former system counts towards it.
+    /// The amount that it collects, after corrections. It includes the [settled](Self::settled) money.
     pub collected: i64,
+    /// An import has listed the portal's money separately, so the rest that was paid in the former system went to the hotel.
+    pub was_listed_apart: bool,
     /// As stated by the portal or an import, or as corrected by staff.
     pub commission: i64,
     /// The portal has cancelled rooms without stating a fee, and the hotel's policy would have charged one.
     pub lacks_fee: bool,
+    /// The amount that was paid at the channel manager, by its latest message. The folio has it after corrections.
+    pub stated_paid: i64,
+    /// The amount on the virtual card, if the portal has stated one.
+    pub card: Option<i64>,
+    /// The first day on which that card can be charged, if the portal has stated one.
+    pub card_from: Option<Date>,
+}
+
+impl PortalMoney {
+    /// The money from a former system that may be the portal's, and so counts towards the amount that it collects.
+    pub fn settled(&self, folio: &Folio) -> i64 {
+        if self.was_listed_apart { 0 } else { folio.paid_before() }
+    }
 }
 
 /// An amount of a booking from another system that staff can [correct](super::NewLine::External).
@@ -33,25 +48,28 @@ pub struct PortalMoney {
 pub enum ExternalAmount {
     /// [`Reservation::portal_fee`]. A portal that collects the whole price owes it.
     Fee,
-    /// [`Folio::collected`](super::Folio::collected).
+    /// [`Folio::collected`].
     Collected,
     /// [`PortalMoney::commission`].
     Commission,
     /// The money that was paid in a former system.
     PaidBefore,
-    /// The part of that money that staff has paid back in cash.
+    /// The part of that money, or of [`Self::Paid`], that staff has paid back in cash.
     PaidBackInCash,
     PaidBackByTransfer,
+    /// [`Folio::paid_at_channel`].
+    Paid,
 }
 
 impl ExternalAmount {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::Fee,
         Self::Collected,
         Self::Commission,
         Self::PaidBefore,
         Self::PaidBackInCash,
         Self::PaidBackByTransfer,
+        Self::Paid,
     ];
 
     /// The name in the paths of pages.
@@ -63,6 +81,7 @@ impl ExternalAmount {
             Self::PaidBefore => "paid-before",
             Self::PaidBackInCash => "paid-back-in-cash",
             Self::PaidBackByTransfer => "paid-back-by-transfer",
+            Self::Paid => "paid",
         }
     }
 
@@ -71,7 +90,7 @@ impl ExternalAmount {
         match self {
             Self::PaidBackInCash => Some(HotelMethod::Cash),
             Self::PaidBackByTransfer => Some(HotelMethod::BankTransfer),
-            Self::Fee | Self::Collected | Self::Commission | Self::PaidBefore => None,
+            Self::Fee | Self::Collected | Self::Commission | Self::PaidBefore | Self::Paid => None,
         }
     }
 }
@@ -79,8 +98,7 @@ impl ExternalAmount {
 impl Reservation {
     /// The company of its portal. The id follows from the hotel and the portal's name, in any of its [spellings](booking_key).
     pub fn portal(&self) -> Option<CompanyId> {
-        let is_of_portal =
-            matches!(self.origin.source, Source::Channel { .. }) || self.portal_money().commission > 0;
+        let is_of_portal = self.has_portal_amounts() || self.portal_money().commission > 0;
         is_of_portal.then(|| {
             let key = booking_key(self.origin.source.name(), &self.hotel.to_string());
             CompanyId(self.hotel.slot().prefix(key))
@@ -96,27 +114,29 @@ impl Reservation {
     pub fn external_amount(&self, kind: ExternalAmount) -> Option<i64> {
         let folio = &self.folio;
         let has_record = self.origin.portal.is_some();
-        let is_delivered = has_record && matches!(self.origin.source, Source::Channel { .. });
+        let is_delivered = has_record && self.has_portal_amounts();
         let was_paid = folio.lines.iter().any(|line| line.item == FolioItem::PaidElsewhere);
+        let has_payment = folio.lines.iter().any(|line| line.item == FolioItem::PaidAtChannel);
         match kind {
+            ExternalAmount::Paid => has_payment.then(|| folio.paid_at_channel()),
             ExternalAmount::Fee => {
-                (is_delivered && self.given_up_portal_stays().next().is_some()).then(|| self.portal_fee())
+                let has_fee = self.portal_fee() > 0 || self.given_up_portal_stays().next().is_some();
+                (is_delivered && has_fee).then(|| self.portal_fee())
             }
             ExternalAmount::Collected => is_delivered.then(|| folio.collected()),
             ExternalAmount::Commission => has_record.then(|| self.portal_money().commission),
             ExternalAmount::PaidBefore => (was_paid || self.was_imported()).then(|| folio.paid_before()),
             ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
                 let item = FolioItem::PaidBack { method: kind.method()? };
-                was_paid.then(|| folio.sum(|own| *own == item))
+                (was_paid || has_payment).then(|| folio.sum(|own| *own == item))
             }
         }
     }
 
     /// The portal's rooms that were cancelled, by either side.
     pub fn cancelled_portal_stays(&self) -> impl Iterator<Item = &Stay> {
-        let is_delivered = matches!(self.origin.source, Source::Channel { .. });
         let last = self.stays.iter().filter(|_| self.status() == Status::Cancelled);
-        self.cancelled_stays.iter().chain(last).filter(move |stay| is_delivered && stay.is_external)
+        self.cancelled_stays.iter().chain(last).filter(|stay| stay.is_external)
     }
 
     /// [`Self::cancelled_portal_stays`], and those whose guests have not come or have left early.
@@ -168,8 +188,9 @@ impl Reservation {
             *covered.entry(payer).or_default() += amount;
         }
         for (payer, amount) in &mut covered {
-            let unpaid =
-                self.folio.sum_of(*payer, |item| item.is_charge() || *item == FolioItem::PaidElsewhere);
+            let unpaid = self.folio.sum_of(*payer, |item| {
+                item.is_charge() || matches!(item, FolioItem::PaidElsewhere | FolioItem::PaidAtChannel)
+            });
             *amount = unpaid.min(*amount).max(0);
         }
         covered
@@ -178,7 +199,7 @@ impl Reservation {
     /// The payers and the amounts of the [`FolioItem::Collected`] lines that the folio lacks. There are none once it is saved.
     pub fn missing_transfers(&self) -> Vec<(Payer, i64)> {
         let Some(record) = &self.origin.portal else { return Vec::new() };
-        let mut left = (record.money.collected - self.folio.paid_before()).max(0);
+        let mut left = (record.money.collected - record.money.settled(&self.folio)).max(0);
         let mut missing = BTreeMap::<Payer, i64>::new();
         if left > 0 {
             for (payer, max) in self.transfers_max() {
@@ -197,7 +218,7 @@ impl Reservation {
     pub fn has_portal_question(&self) -> bool {
         let money = self.portal_money();
         money.lacks_fee
-            || (money.collected > 0 && money.collected - self.folio.paid_before() > self.folio.collected())
+            || (money.collected > 0 && money.collected - money.settled(&self.folio) > self.folio.collected())
     }
 
     /// The amount that staff still has to charge to the portal's virtual card, in minor units. The guest is not asked for it.
@@ -206,12 +227,48 @@ impl Reservation {
         let Some(record) = record else { return 0 };
         let price: i64 = record.stays.iter().flat_map(|stay| &stay.gross).sum();
         let totals = self.totals();
-        (price + self.portal_fee() - totals.paid).min(totals.due_for_stay).max(0)
+        // A stated amount does not include the part that the portal collects.
+        let whole = record.money.card.map_or(price + self.portal_fee(), |card| card + self.folio.collected());
+        let by_guest =
+            record.money.card.map_or(0, |card| self.paid_beside_card(card, totals.charges - whole));
+        (whole - (totals.paid - by_guest)).min(totals.due_for_stay).max(0)
     }
 
-    /// The most that the hotel's policy can charge as a fee, in minor units. It never makes one from a portal's money.
+    /// The amount that the guest has paid of the `rest` that a virtual `card` does not cover.
+    ///
+    /// A payment does not say whose card it came from. With a card of 150 and a rest of 50, one of 50 is the guest's, and one of 150 or 60
+    /// is the portal's. Cash and transfers are always the guest's.
+    fn paid_beside_card(&self, mut card: i64, rest: i64) -> i64 {
+        let elsewhere = (self.folio.paid_elsewhere() - self.folio.collected(), None);
+        let here = self.accepted_payments().map(|payment| (payment.left(), payment.method));
+        let mut paid = 0;
+        for (amount, method) in std::iter::once(elsewhere).chain(here) {
+            let may_be_card = !matches!(method, Some(HotelMethod::Cash | HotelMethod::BankTransfer));
+            if may_be_card && (amount == card || amount > rest - paid) {
+                card -= amount;
+            } else {
+                paid += amount;
+            }
+        }
+        paid.min(rest).max(0)
+    }
+
+    /// The first day on which the portal's virtual card can be charged.
+    pub fn virtual_card_from(&self) -> Date {
+        self.portal_money().card_from.unwrap_or_else(|| self.dates().check_in())
+    }
+
+    /// The most that the hotel's policy can charge as a fee, in minor units. It never makes one from a portal's money, or from its
+    /// virtual card.
     pub fn policy_fee_max(&self) -> i64 {
-        if self.folio.collected() > 0 { 0 } else { self.fee_max() }
+        let has_card =
+            self.origin.portal.as_ref().is_some_and(|one| one.payment == ChannelPayment::VirtualCard);
+        if has_card || self.folio.collected() > 0 { 0 } else { self.fee_max() }
+    }
+
+    /// Whether it is a portal's booking, or was imported with money that its portal has collected.
+    fn has_portal_amounts(&self) -> bool {
+        matches!(self.origin.source, Source::Channel { .. }) || self.portal_money().stated > 0
     }
 
     fn is_for_added_room(&self, line: &FolioLine) -> bool {

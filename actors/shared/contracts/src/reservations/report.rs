@@ -256,7 +256,7 @@ pub enum AuditTask {
     UnexplainedRefund,
     /// See [`Reservation::has_portal_question`](super::Reservation::has_portal_question).
     PortalAmount,
-    /// See [`Reservation::due_from_virtual_card`](super::Reservation::due_from_virtual_card). It begins on the day of arrival.
+    /// See [`Reservation::due_from_virtual_card`](super::Reservation::due_from_virtual_card). It begins on the day from which the card can be charged.
     VirtualCard,
     /// See [`Reservation::missing_invoices`](super::Reservation::missing_invoices).
     MissingInvoice,

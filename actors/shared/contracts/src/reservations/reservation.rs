@@ -300,14 +300,25 @@ impl Reservation {
         let totals = self.totals();
         let kept = folio.net_of_guests(FolioItem::is_incidental) - self.day_price_of_guests();
         let incidentals = self.paid_for_due_at_hotel().min(kept);
-        // A company that pays all nights pays their fee too.
-        let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
-            && folio.sum(FolioItem::is_in_room_price) > 0;
-        let fees = folio.net_of_guests(FolioItem::is_fee) + if is_of_company { 0 } else { fee };
+        let fees = folio.net_of_guests(FolioItem::is_fee) + self.fee_of_guests(fee);
         let withheld = totals.overpaid - totals.refundable;
         // A small credit that was written off stays with the hotel.
         let written_off = folio.sum_of_guests(FolioItem::is_write_off).max(0);
         (totals.paid - withheld - written_off - incidentals - fees.max(folio.paid_elsewhere())).max(0)
+    }
+
+    /// A company that pays all nights pays their fee too, and one that shares nights pays its part.
+    fn fee_of_guests(&self, fee: i64) -> i64 {
+        let folio = &self.folio;
+        if folio.standing().any(|(_, line)| folio.splits_night(line)) {
+            let all: i64 =
+                folio.lines.iter().map(|line| folio.amount_for(line, FolioItem::is_room_night)).sum();
+            let own = folio.net_of_guests(FolioItem::is_room_night);
+            return domain::pricing::allocate(fee, &[own, all - own], self.currency.rounding_increment())[0];
+        }
+        let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
+            && folio.sum(FolioItem::is_in_room_price) > 0;
+        if is_of_company { 0 } else { fee }
     }
 
     /// The price of a day use after discounts, unless a company pays it. This incidental lapses with a cancellation.

@@ -52,6 +52,7 @@ pub struct Bar {
     pub has_balance: bool,
     /// The last day of an open option. It gets its room when it is confirmed.
     pub option_until: Option<Date>,
+    pub source: super::Source,
 }
 
 impl std::fmt::Debug for Bar {
