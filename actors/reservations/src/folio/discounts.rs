@@ -7,6 +7,7 @@ use domain::TaxAmount;
 
 use super::Posting;
 use super::remainders::{Rank, Remainders};
+use super::share_line::splits;
 
 /// The [`Rank`] of nights, with the tourist taxes that are a percentage of their price.
 pub(crate) const NIGHTS: u8 = 0;
@@ -82,9 +83,20 @@ impl Posting {
     pub fn waive_tax(self, reservation: &mut Reservation, stay: u16, persons: u32) {
         let Remainders { by_number, currency } = Remainders::of(reservation);
         let mut by_payer: BTreeMap<Payer, Vec<Reduction>> = BTreeMap::new();
-        for mut rest in by_number.into_values().filter(|rest| rest.line.stay == Some(stay)) {
+        let given = splits(&reservation.folio);
+        let mut replaced = Vec::new();
+        for (number, mut rest) in by_number.into_iter().filter(|(_, rest)| rest.line.stay == Some(stay)) {
+            // The tax that a night includes is waived in full, and other payers then share what is left.
+            let own: Vec<_> = given.iter().filter(|(_, share)| share.line == number).collect();
+            for (_, share) in &own {
+                rest.apply(share.reversed(), false);
+            }
             if let Some(reduction) = rest.waive(i64::from(persons) - rest.exempt, currency) {
                 by_payer.entry(rest.line.payer).or_default().push(reduction);
+                for (split, share) in own {
+                    let shares = rest.cut(-share.amount, false).into_iter().collect();
+                    replaced.extend(self.with_shares(&reservation.folio, *split, shares));
+                }
             }
         }
         for (payer, reduces) in by_payer {
@@ -93,5 +105,6 @@ impl Posting {
             let line = reducing(&reservation.folio, line, reduces);
             reservation.folio.lines.push(line);
         }
+        reservation.folio.lines.extend(replaced);
     }
 }

@@ -33,10 +33,18 @@ impl Posting {
         let fee = self.line(FolioItem::Fee { kind }, amount, kept);
         let lines = shares::in_proportion(&fee, &self.fee_shares(reservation, since), reservation.currency);
         for line in lines.into_iter().filter(|line| line.amount != 0) {
-            let night = given_up.lines.iter().rfind(|night| night.stay == line.stay);
-            let payer =
-                night.map_or_else(|| reservation.folio.routing.payer_of(&line, &[]), |night| night.payer);
-            reservation.folio.lines.push(FolioLine { payer, ..line });
+            let savings = savings_of_split_nights(&reservation.folio, since, line.stay);
+            if savings.is_empty() {
+                let night = given_up.lines.iter().rfind(|night| night.stay == line.stay);
+                let payer =
+                    night.map_or_else(|| reservation.folio.routing.payer_of(&line, &[]), |night| night.payer);
+                reservation.folio.lines.push(FolioLine { payer, ..line });
+            } else {
+                let weights: Vec<_> = savings.values().map(|saved| (line.stay, *saved)).collect();
+                let parts = shares::in_proportion(&line, &weights, reservation.currency);
+                let parts = parts.into_iter().zip(savings.into_keys()).filter(|(part, _)| part.amount != 0);
+                reservation.folio.lines.extend(parts.map(|(part, payer)| FolioLine { payer, ..part }));
+            }
         }
     }
 
@@ -79,4 +87,19 @@ impl Posting {
             reservation.folio.lines.push(line);
         }
     }
+}
+
+/// The amount that each payer saves on a stay's nights by the lines after the first `since`; empty unless one of these nights was split.
+fn savings_of_split_nights(folio: &Folio, since: usize, stay: Option<u16>) -> BTreeMap<Payer, i64> {
+    let new = &folio.lines[since..];
+    let mut saved = BTreeMap::<Payer, i64>::new();
+    if new.iter().any(|line| line.stay == stay && folio.splits_night(line)) {
+        for (part, _) in new.iter().flat_map(|line| folio.parts_of(line)) {
+            if part.stay == stay && part.item.is_room_night() {
+                *saved.entry(part.payer).or_default() -= part.amount;
+            }
+        }
+    }
+    saved.retain(|_, amount| *amount > 0);
+    saved
 }

@@ -4,6 +4,8 @@
 //! A discount has a share of each of its lines. A share passes to the line that replaces its own, or lapses. For example, 30 off three
 //! nights is 10 off each. If a night is dropped, the discount is reversed and a new line has the other 20. If a night moves to a
 //! company, the guest gets a line of 20 and the company one of 10.
+//!
+//! A [`FolioItem::Share`] follows in the same way, after all discounts. It keeps its amount as far as they leave that much.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -13,6 +15,7 @@ use domain::Date;
 use super::Posting;
 use super::discounts::reducing;
 use super::remainders::Remainders;
+use super::share_line::splits;
 
 /// The new state of a discount.
 struct Draft<'a> {
@@ -79,9 +82,14 @@ impl Posting {
         charges.recount(has_other_guests);
         // By the first number of each discount.
         let mut drafts: BTreeMap<u32, Draft<'_>> = BTreeMap::new();
-        for (number, line) in folio.standing().filter(|(_, line)| !line.reduces.is_empty()) {
+        let mut standing: Vec<_> = folio.standing().filter(|(_, line)| line.is_reducing()).collect();
+        standing.sort_by_key(|(_, line)| line.item.is_share());
+        for (number, line) in standing {
             let draft = drafts.entry(first_number(number, line)).or_insert_with(|| Draft::new(line));
             draft.standing.push(number);
+            if line.is_taken_over() {
+                continue;
+            }
             for share in &line.reduces {
                 if charges.remainders.by_number.contains_key(&share.line)
                     && !charges.is_recounted(line, share)
@@ -96,10 +104,14 @@ impl Posting {
         let withdrawn = withdrawn(folio);
         for (number, line) in former.iter().filter_map(|number| Some((*number, folio.line(*number)?))) {
             let first = first_number(number, line);
-            if withdrawn.contains(&first) {
+            if withdrawn.contains(&first) || line.is_taken_over() {
                 continue;
             }
             let draft = drafts.entry(first).or_insert_with(|| Draft::new(line));
+            // It is of one charge only.
+            if line.item.is_share() && !draft.shares.is_empty() {
+                continue;
+            }
             for share in &line.reduces {
                 let is_back =
                     |own: &u32| *own as usize > since && draft.shares.iter().all(|has| has.line != *own);
@@ -117,11 +129,8 @@ impl Posting {
     /// The lines that give the discount with this number other shares.
     pub(super) fn with_shares(self, folio: &Folio, number: u32, shares: Vec<Reduction>) -> Vec<FolioLine> {
         let Some(line) = folio.line(number) else { return Vec::new() };
-        self.replace(
-            folio,
-            first_number(number, line),
-            Draft { standing: vec![number], shares, ..Draft::new(line) },
-        )
+        let standing = if line.item.is_share() { vec![number, number + 1] } else { vec![number] };
+        self.replace(folio, first_number(number, line), Draft { standing, shares, ..Draft::new(line) })
     }
 
     /// The reversals of a discount's lines, and a new line for each payer of its charges.
@@ -138,14 +147,14 @@ impl Posting {
         for (payer, shares) in by_payer {
             let line =
                 FolioLine { posted_at: self.now, payer, replaces, moved_from: None, ..draft.line.clone() };
-            lines.push(reducing(folio, line, shares));
+            lines.extend(self.with_counterpart(folio, first, reducing(folio, line, shares)));
         }
         lines
     }
 }
 
 impl Charges<'_> {
-    /// Takes the waivers off the percentage tourist taxes of lines with other guests. Such a line is then its own successor.
+    /// Takes the waivers and splits off the percentage tourist taxes of lines with other guests. Such a line is then its own successor.
     fn recount(&mut self, has_other_guests: impl Fn(&FolioLine) -> bool) {
         let folio = self.folio;
         let has_percentage =
@@ -160,10 +169,17 @@ impl Charges<'_> {
                 }
             }
         }
+        for (_, share) in splits(folio).into_iter().filter(|(_, share)| self.recounted.contains(&share.line))
+        {
+            if let Some(rest) = self.remainders.by_number.get_mut(&share.line) {
+                rest.apply(share.reversed(), false);
+            }
+        }
     }
 
     fn is_recounted(&self, discount: &FolioLine, share: &Reduction) -> bool {
-        discount.item == FolioItem::TaxWaiver && self.recounted.contains(&share.line)
+        matches!(discount.item, FolioItem::TaxWaiver | FolioItem::Share { .. })
+            && self.recounted.contains(&share.line)
     }
 
     /// The share of a reversed line, as far as its successor can take it. On an equal line it has the same taxes.

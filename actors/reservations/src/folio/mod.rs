@@ -14,6 +14,7 @@ pub(crate) mod portal;
 pub(crate) mod receipt;
 pub(crate) mod refund;
 pub(crate) mod remainders;
+mod share_line;
 mod shares;
 pub(crate) mod split;
 mod split_line;
@@ -161,7 +162,12 @@ impl Posting {
         self.append(folio, FolioItem::PaidElsewhere, -amount, Vec::new());
     }
 
-    /// Posts that staff has paid back some of it.
+    /// Posts money that was paid at the channel manager.
+    pub fn paid_at_channel(self, folio: &mut Folio, amount: i64) {
+        self.append(folio, FolioItem::PaidAtChannel, -amount, Vec::new());
+    }
+
+    /// Posts that staff has paid back some of either.
     pub fn paid_back(self, folio: &mut Folio, method: contracts::payments::HotelMethod, amount: i64) {
         self.append(folio, FolioItem::PaidBack { method }, amount, Vec::new());
     }
@@ -274,11 +280,14 @@ impl Posting {
         let later = (1..).zip(&folio.lines).filter(|(number, line)| is_undone(*number, line));
         let reversed: BTreeSet<u32> = later.filter_map(|(_, line)| line.reverses).collect();
         // The nights go to the payer that their fee has moved to, unless only a part of it has.
-        let moved_fees = folio.standing().filter(|(number, line)| {
-            is_undone(*number, line)
-                && line.moved_from.is_some()
+        let fees: Vec<_> = folio
+            .standing()
+            .filter(|(number, line)| is_undone(*number, line) && line.item.is_fee())
+            .collect();
+        let moved_fees = fees.iter().filter(|(_, line)| {
+            line.moved_from.is_some()
                 && line.split_from.is_none()
-                && line.item.is_fee()
+                && fees.iter().all(|(_, other)| other.stay != line.stay || other.payer == line.payer)
         });
         let payers: BTreeMap<_, _> = moved_fees.map(|(_, line)| (line.stay, line.payer)).collect();
         let again = reversed.into_iter().filter_map(|number| {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::channels::ChannelPayment;
 use contracts::reservations::{
-    FeeKind, FolioItem, FolioLine, PortalRecord, Reservation, Status, Stay, StayStatus,
+    FeeKind, FolioItem, FolioLine, PortalRecord, Reservation, Source, Status, Stay, StayStatus,
 };
 
 use super::Posting;
@@ -41,6 +41,24 @@ pub(crate) fn state_collected(
     }
 }
 
+/// Takes the amount that a message states as paid at the channel manager. Unless it is new, a correction by staff stays.
+///
+/// An import may have brought the same money along. With 50 paid in a former system, of which the portal has collected 30, a stated 80
+/// adds 60.
+pub(crate) fn state_paid(
+    posting: Posting,
+    reservation: &mut Reservation,
+    record: &mut PortalRecord,
+    paid: Option<i64>,
+) {
+    let Some(paid) = paid.filter(|paid| *paid != record.money.stated_paid) else { return };
+    record.money.stated_paid = paid;
+    let folio = &mut reservation.folio;
+    let imported = folio.paid_before() - record.money.settled(folio).min(record.money.collected);
+    let difference = (paid - imported).max(0) - folio.paid_at_channel();
+    posting.paid_at_channel(folio, difference);
+}
+
 /// Takes back the fee of the portal's cancellation, whose rooms have come back. That of a room which was dropped earlier stays, unless the
 /// two cannot be told apart because the reservation has gone on with rooms that the desk has added.
 pub(crate) fn take_back_cancellation(posting: Posting, reservation: &mut Reservation) {
@@ -60,8 +78,25 @@ pub(crate) fn set_fee(posting: Posting, reservation: &mut Reservation, fee: i64)
         }
         let lines = fees(reservation, |_| true);
         take_back(posting, reservation, lines);
-        charge_later(posting, reservation, &stays, fee);
+        if stays.is_empty() && matches!(reservation.origin.source, Source::Channel { .. }) {
+            charge_for_unseen_room(posting, reservation, fee);
+        } else {
+            charge_later(posting, reservation, &stays, fee);
+        }
     }
+}
+
+/// Charges the fee of a room that was cancelled before the first message, with the taxes and payers of the portal's other rooms.
+fn charge_for_unseen_room(posting: Posting, reservation: &mut Reservation, fee: i64) {
+    let stays: Vec<_> =
+        reservation.stays.iter().filter(|stay| stay.is_external).map(|stay| stay.number).collect();
+    let mut draft = reservation.clone();
+    posting.reverse(&mut draft.folio, |_, line| {
+        line.is_for(&stays) && matches!(line.item, FolioItem::RoomNight { .. })
+    });
+    let count = draft.folio.lines.len();
+    posting.fee(&mut draft, FeeKind::RoomCancellation, fee, reservation.folio.lines.len());
+    reservation.folio.lines.extend(draft.folio.lines.drain(count..));
 }
 
 /// Takes back the fee of a cancelled room that has the type and the dates of a `new` one. Returns whether there was one.
@@ -101,7 +136,6 @@ fn charge_later(posting: Posting, reservation: &mut Reservation, stays: &[u16], 
     };
     let given_up = reservation.folio.lines.iter().filter(is_given_up);
     let nights: BTreeMap<_, _> = given_up.map(|line| ((line.stay, line.date), line.clone())).collect();
-    let count = nights.len();
     let is_cancelled = reservation.status() == Status::Cancelled;
     let kind = match stays.first().and_then(|number| reservation.stay(*number)) {
         _ if is_cancelled => FeeKind::Cancellation,
@@ -110,12 +144,25 @@ fn charge_later(posting: Posting, reservation: &mut Reservation, stays: &[u16], 
         Some(_) => FeeKind::EarlyDeparture,
     };
     // It was cancelled before its first message, and so never had nights.
-    if is_cancelled && count == 0 {
+    if is_cancelled && nights.is_empty() {
         return keep_fee(posting, reservation, kind, fee);
     }
+    // The reversals by which the shares of these nights have lapsed.
+    let has_lapsed = |line: &&FolioLine| {
+        line.item.is_share()
+            && line.reverses.and(line.replaces).is_some()
+            && line
+                .reduces
+                .iter()
+                .any(|share| nights.values().any(|night| night.reverses == Some(share.line)))
+    };
+    let lapsed = reservation.folio.lines.iter().filter(has_lapsed);
+    let shares: BTreeMap<_, _> = lapsed.map(|line| ((line.replaces, line.payer), line.clone())).collect();
     let mut draft = reservation.clone();
-    draft.folio.lines = nights.into_values().collect();
-    posting.fee(&mut draft, kind, fee, 0);
+    let since = draft.folio.lines.len();
+    draft.folio.lines.extend(nights.into_values().chain(shares.into_values()));
+    let count = draft.folio.lines.len();
+    posting.fee(&mut draft, kind, fee, since);
     reservation.folio.lines.extend(draft.folio.lines.drain(count..));
 }
 

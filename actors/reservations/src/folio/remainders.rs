@@ -127,7 +127,7 @@ pub(super) struct Remainders<'a> {
 impl<'a> Remainders<'a> {
     pub fn of(reservation: &'a Reservation) -> Self {
         let mut by_number: BTreeMap<u32, Remainder<'a>> = BTreeMap::new();
-        for (number, line) in reservation.folio.standing() {
+        for (number, line) in reservation.folio.standing().filter(|(_, line)| !line.is_taken_over()) {
             if line.is_reducible() {
                 by_number.insert(number, Remainder::new(reservation, number, line));
             }

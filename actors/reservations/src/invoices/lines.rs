@@ -28,7 +28,7 @@ pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> D
     let departure = reservation.last_day();
     for &charge in charges {
         for (part, reduction) in reservation.folio.parts_of(charge) {
-            let is_discount = reduction.is_some();
+            let is_discount = reduction.is_some() && !charge.item.is_share();
             // A night ends on the next morning, so that its line has the same dates as the stay.
             let is_night = part.item.is_of_night() && !is_discount && part.date < departure;
             let dates = (part.date, part.date.plus_days(is_night.into()));

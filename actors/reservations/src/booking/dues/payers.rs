@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation, SetRouting, SplitLine,
+    FolioItem, FolioLine, InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation,
+    SetRouting, SplitLine,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -61,9 +62,12 @@ pub(crate) fn split_line(
     let (before, posting) = find_open(turn, request.reservation, request.expect)?;
     let number = before.folio.latest_copy(request.line);
     let line = before.folio.line(number).ok_or(Refusal::NoSuchLine)?;
-    if !line.is_splittable() || before.folio.standing().all(|(own, _)| own != number) {
+    let payer = request.payer.unwrap_or(line.payer);
+    let stays_whole = line.item.is_of_stay();
+    let is_possible = line.is_splittable() && (!stays_whole || payer != line.payer);
+    let Some(rest) = before.folio.remainders().remove(&number).filter(|_| is_possible) else {
         return Err(Refusal::NotSplittable { is_invoiced: false });
-    }
+    };
     if before.invoice_of_line(number).is_some() {
         return Err(Refusal::NotSplittable { is_invoiced: true });
     }
@@ -71,12 +75,18 @@ pub(crate) fn split_line(
         require_known(turn, &before, payer)?;
     }
     let increment = before.currency.rounding_increment();
-    let max = (line.amount - 1) / increment * increment;
+    // A discount of another system can be without its charges.
+    let left = rest.min(before.folio.sum_of(line.payer, FolioItem::is_charge)).max(0);
+    let max = (line.amount - 1).min(if stays_whole { left } else { line.amount }) / increment * increment;
     if !(1..=max).contains(&request.amount) || request.amount % increment != 0 {
         return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max, increment }));
     }
     let mut after = before.clone();
-    posting.split_line(&mut after, number, request.amount, request.payer.unwrap_or(line.payer));
+    if stays_whole {
+        posting.share_line(&mut after, number, request.amount, payer);
+    } else {
+        posting.split_line(&mut after, number, request.amount, payer);
+    }
     finish(turn, &before, after, posting)
 }
 
@@ -138,6 +148,9 @@ fn finish(
     require_idle(before)?;
     // No writes above this line, no refusals below it.
     let new = after.folio.lines[before.folio.lines.len()..].iter_mut();
-    new.filter(|line| line.is_moved_away() || line.is_split_away()).for_each(|line| line.by = author(turn));
+    let is_own = |line: &FolioLine| {
+        line.is_moved_away() || line.is_split_away() || (line.item.is_share() && line.replaces.is_none())
+    };
+    new.filter(|line| is_own(line)).for_each(|line| line.by = author(turn));
     Ok(save(turn, after, posting.now))
 }

@@ -146,11 +146,19 @@ pub(crate) fn reverse_line(
     if line.item.is_write_off() {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
     }
+    let is_share = line.item.is_share();
+    if is_share {
+        access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
+    }
     require_idle(&reservation)?;
     // No writes above this line, no refusals below it.
     let is_charge = line.item.is_incidental();
     let due = reservation.booker_totals().due_for_stay;
-    posting.reverse_posted(&mut reservation, reversed);
+    if is_share {
+        posting.reverse_share(&mut reservation, reversed);
+    } else {
+        posting.reverse_posted(&mut reservation, reversed);
+    }
     // The guest may have paid the lower amount, and has not agreed to a second charge.
     if !is_charge && due == 0 {
         leave_to_staff(&mut reservation, due);
