@@ -118,6 +118,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::ApplyChannelBooking(request) => external::channel::apply(turn, &request).into(),
         Command::DismissChannelBooking(request) => external::channel::tasks::dismiss(turn, &request).into(),
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
+        Command::SetPortal(request) => external::entered::set_portal(turn, &request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
         Command::ImportInvoices(request) => crate::invoices::import::import_invoices(turn, request)?.into(),

@@ -18,6 +18,7 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::booking::external;
+use crate::booking::external::matching::Profile;
 use crate::booking::sale::{promotions, unpaid};
 use crate::books::adjustments;
 use crate::guests::matching;
@@ -79,6 +80,17 @@ group::trees!(
             let sources =
                 former.chain([&found.origin.source]).filter(|source| source.external_id().is_some());
             sources.map(|source| (external::key(found.hotel, source), *id)).collect::<Vec<_>>()
+        }),
+    )
+    .finished();
+
+    /// Imports and portals' bookings, by the hashes of their numbers and their days of arrival. Each kind looks here for the other.
+    pub(crate) const BY_LIKENESS: Index<(HotelId, u64, ReservationId)> = Index::new(
+        213,
+        "reservations by likeness",
+        &RESERVATIONS.keys(|id, found| {
+            let keys = Profile::of_reservation(found).map(|profile| profile.keys()).unwrap_or_default();
+            keys.into_iter().map(|key| (found.hotel, key, *id)).collect::<Vec<_>>()
         }),
     )
     .finished();
@@ -331,12 +343,12 @@ group::trees!(
         &RESERVATIONS.keys(|id, found| found.has_portal_question().then_some((found.hotel, *id))),
     );
 
-    /// A hotel's reservations with an amount to charge to a virtual card, by check-in date.
+    /// A hotel's reservations with an amount to charge to a virtual card, by the first day for that.
     pub(crate) const VIRTUAL_CARDS: Index<(HotelId, Date, ReservationId)> = Index::new(
         153,
         "reservations with a virtual card to charge",
         &RESERVATIONS.keys(|id, found| {
-            (found.due_from_virtual_card() > 0).then(|| (found.hotel, found.dates().check_in(), *id))
+            (found.due_from_virtual_card() > 0).then(|| (found.hotel, found.virtual_card_from(), *id))
         }),
     );
 

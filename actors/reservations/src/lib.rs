@@ -287,6 +287,7 @@ impl Service for Reservations {
             | Query::ListRegister(_)
             | Query::ListBusyPeriods(_)
             | Query::PreviewRecording(_)
+            | Query::PreviewChannelBookings(_)
             | Query::ListBlocks(_)
             | Query::ListBlockReservations(_)
             | Query::PriceRoomingList(_)

@@ -101,6 +101,9 @@ pub(crate) fn dispatch(
         }
         Query::ExportRecords(request) => crate::transfer::export::list(view, caller, &request)?.into(),
         Query::PreviewRecording(request) => external::preview(view, caller, &request.record)?.into(),
+        Query::PreviewChannelBookings(request) => {
+            external::channel::recognise::preview(view, &request).into()
+        }
         Query::GetChannelReservation(request) => external::channel::get(view, caller, &request)?.into(),
         Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),
         Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),

@@ -25,6 +25,7 @@ pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
         a_discount_has_the_payer_of_its_charges,
         no_payer_has_negative_charges,
         moves_change_only_the_payer,
+        shares_are_pairs_of_opposite_lines,
         the_transfer_to_a_portal_follows_the_charges,
         a_cancellation_names_lines_of_the_folio
     )
@@ -137,7 +138,7 @@ fn links_are_numbered_from_one(found: &Reservation) -> bool {
 
 fn a_discount_has_the_payer_of_its_charges(found: &Reservation) -> bool {
     let folio = &found.folio;
-    folio.lines.iter().all(|line| {
+    folio.lines.iter().filter(|line| !line.is_taken_over()).all(|line| {
         line.reduces
             .iter()
             .all(|share| folio.line(share.line).is_some_and(|charge| charge.payer == line.payer))
@@ -173,6 +174,23 @@ fn moves_change_only_the_payer(found: &Reservation) -> bool {
     lines.iter().enumerate().all(is_right)
 }
 
+/// One payer gets exactly the amount and the taxes that another is relieved of, and both lines are reversed together.
+fn shares_are_pairs_of_opposite_lines(found: &Reservation) -> bool {
+    let lines = &found.folio.lines;
+    let is_paired = |(index, given): (usize, &FolioLine)| {
+        let is_opposite = |taken: &FolioLine| {
+            taken.is_taken_over()
+                && (&taken.item, taken.date, -taken.amount) == (&given.item, given.date, given.amount)
+                && taken.reverses == given.reverses.map(|number| number + 1)
+                && given.reduces.iter().map(Reduction::reversed).eq(taken.reduces.iter().cloned())
+        };
+        !given.item.is_share() || given.is_taken_over() || lines.get(index + 1).is_some_and(is_opposite)
+    };
+    let count = lines.iter().filter(|line| line.item.is_share()).count();
+    lines.iter().enumerate().all(is_paired)
+        && count == 2 * lines.iter().filter(|line| line.is_taken_over()).count()
+}
+
 /// A discount carries the taxes of its reductions, and its reversal carries the opposite amounts. A charge
 /// cannot be reversed while a discount on it is in force. No charge is reduced below 0, and a fully
 /// discounted charge has no tax left.
@@ -188,13 +206,14 @@ fn discounts_take_back_the_taxes_of_their_charges(found: &Reservation) -> bool {
             // Any remainder that is not allocated to a charge has no taxes.
             let mut rest = folio.parts_of(line).into_iter().filter(|(_, reduction)| reduction.is_none());
             line.item.is_charge()
-                && line.reduces.iter().all(|reduction| reduction.amount < 0)
+                && line.reduces.iter().all(|reduction| reduction.amount < 0 || line.is_taken_over())
                 && rest.all(|(part, _)| part.amount < 0 && part.taxes.is_empty())
         }
     };
     let remainders = folio.remainders();
     let mut taxes = BTreeMap::<(u32, usize), (i64, i64)>::new();
-    for reduction in folio.standing().flat_map(|(_, line)| &line.reduces) {
+    let reducing = folio.standing().filter(|(_, line)| !line.is_taken_over());
+    for reduction in reducing.flat_map(|(_, line)| &line.reduces) {
         let Some(reduced) = folio.line(reduction.line).filter(|_| remainders.contains_key(&reduction.line))
         else {
             return false;

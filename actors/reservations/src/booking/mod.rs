@@ -1,5 +1,6 @@
 //! Reservations from the offer to check-out. Each transition has a file; this one has the steps that they share.
 
+mod agreed_price;
 pub(crate) mod bank;
 pub(crate) mod cancel;
 pub(crate) mod change;
@@ -25,7 +26,7 @@ pub(crate) mod update;
 
 use contracts::events::Change;
 use contracts::reservations::{
-    OFFER_SECS, Refusal, Reservation, State, Status, StayState, TimelineEntry, TimelineEvent,
+    InvalidField, OFFER_SECS, Refusal, Reservation, State, Status, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
 use domain::{ReservationId, StayMail};
@@ -257,7 +258,18 @@ fn confirm(
     record(reservation, now, TimelineEvent::Confirmed);
     stay::invite_to_review::schedule(turn, reservation);
     register::schedule(turn, reservation);
-    mail(turn, reservation.id, Occasion::Confirmed);
+    // A portal has confirmed its own booking.
+    if !reservation.is_entered_by_hand() {
+        mail(turn, reservation.id, Occasion::Confirmed);
+    }
+}
+
+/// Refuses an invalid guest name, or a name for a room that does not exist.
+fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
+    let chars_max = 120;
+    let is_name =
+        name.is_none_or(|name| !domain::text::is_blank(name) && name.chars().count() <= chars_max as usize);
+    if is_name && has_room { Ok(()) } else { Err(Refusal::Invalid(InvalidField::GuestName { chars_max })) }
 }
 
 /// Drops a change that is awaiting payment, because it was priced for the stays as they were.

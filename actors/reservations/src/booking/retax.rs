@@ -9,14 +9,16 @@
 use std::borrow::Cow;
 
 use contracts::channels::ChannelTouristTax;
-use contracts::reservations::{BookedPart, Folio, FolioLine, PortalStay, Quote, Reservation, Status, Stay};
+use contracts::reservations::{
+    BookedPart, Folio, FolioItem, FolioLine, PortalStay, Quote, Reservation, Status, Stay,
+};
 use domain::pricing::{allocate, round};
 use domain::tourist_tax::{self, Occupancy};
 use domain::{BookedExtra, Currency, Date, Extra, Hotel, Percent, TaxAmount, TaxDue};
 
+use super::agreed_price::{of_day_use, of_total, set_total};
 use super::change::kept_nights::{Taxes, set_taxes};
 use super::external::channel::conversion::with_tourist_tax;
-use super::sale::agreed_price::{of_day_use, of_total, set_total};
 use crate::folio::{self, Posting};
 
 /// The reservation with the hotel's taxes; `None` if it has them. No money moves: staff collects an increase, and refunds a decrease.
@@ -55,13 +57,14 @@ pub(super) fn retaxed(before: &Reservation, hotel: &Hotel, posting: Posting) -> 
 }
 
 /// Makes a portal's new `quote` for a stay keep the stay's closed nights, if the hotel's taxes for them have changed since. The other
-/// nights get the rest of its total.
+/// nights get the rest of its total, and of a tourist tax that the portal has stated.
 pub(super) fn keep_closed_nights(
     quote: &mut Quote,
     reservation: &Reservation,
     stay: &Stay,
     hotel: &Hotel,
     today: Date,
+    has_stated_tax: bool,
 ) {
     let dates = quote.stay;
     let (closed, others): (Vec<Date>, Vec<Date>) =
@@ -69,14 +72,23 @@ pub(super) fn keep_closed_nights(
     let Some(part) = reservation.part(stay.part_number).filter(|_| !closed.is_empty()) else { return };
     let booked = reservation.quote_of(part);
     let posted = reservation.folio_of(part);
-    let present = for_total(Cow::Borrowed(hotel), &booked, true);
-    if !closed.iter().any(|night| is_outdated(&booked, &posted, *night, &present)) {
+    // A stated tourist tax is not outdated, although it differs from the hotel's.
+    let stated = quote.taxes.iter().find(|tax| has_stated_tax && tax.is_tourist_tax()).cloned();
+    let (mut hotel, mut compared) = (Cow::Borrowed(hotel), posted.clone());
+    if stated.is_some() {
+        hotel = Cow::Owned(with_tourist_tax(hotel.into_owned(), ChannelTouristTax::RemittedByChannel));
+        compared.lines.retain(|line| !is_tourist_tax(line));
+    }
+    let present = for_total(hotel.clone(), &booked, true);
+    if !closed.iter().any(|night| is_outdated(&booked, &compared, *night, &present)) {
         return;
     }
-    let rest = quote.total - gross(&posted, |date| closed.contains(&date));
+    let is_closed = |date: Date| closed.contains(&date);
+    let rest = quote.total - gross(&posted, is_closed);
     if others.is_empty() && rest != 0 {
         // Only closed nights can take the new total. They get other prices, at the rates that they had.
-        let Taxes([taxes, taxes_at_hotel]) = Taxes::posted(&posted, |date| closed.contains(&date));
+        let Taxes([mut taxes, taxes_at_hotel]) = Taxes::posted(&compared, is_closed);
+        taxes.extend(stated);
         let former = Hotel { taxes: taxes.iter().filter_map(TaxAmount::rule).collect(), ..Hotel::default() };
         let mut repriced = Quote { taxes, taxes_at_hotel, ..quote.clone() };
         if set_total(&mut repriced, quote.total, &quote.nightly, &former).is_ok() {
@@ -84,11 +96,18 @@ pub(super) fn keep_closed_nights(
         }
         return;
     }
-    let present = for_total(Cow::Borrowed(hotel), quote, true);
+    let present = for_total(hotel, quote, true);
     for (night, price) in dates.nights().zip(&mut quote.nightly) {
         *price = stay.night(night).filter(|_| night < today).map_or(*price, |own| own.price);
     }
-    tax_nights(quote, &posted, &others, Some(rest), &present);
+    let closed_tax = gross(&posted, is_closed) - gross(&compared, is_closed);
+    let amount = stated.as_ref().map_or(0, |tax| (tax.amount - closed_tax).min(rest).max(0));
+    tax_nights(quote, &posted, &others, Some(rest - amount), &present);
+    if let Some(tax) = stated.filter(|_| amount > 0) {
+        let share = tax.share(others.len() as i64, i64::from(dates.length()));
+        TaxAmount { amount, ..share }.add_to(&mut quote.taxes, 1);
+        quote.total += amount;
+    }
     quote.untouched_nights = closed;
 }
 
@@ -106,10 +125,21 @@ fn retax_part(reservation: &mut Reservation, index: usize, hotel: &Hotel, postin
         return;
     }
     let booked = reservation.quote_of(part);
-    let posted = reservation.folio_of(part);
+    let mut posted = reservation.folio_of(part);
     let is_external = reservation.stays_of(part).any(|stay| stay.is_external);
     let portal = reservation.origin.portal.as_ref().filter(|_| is_external);
-    let hotel = match portal.map(|record| record.tourist_tax) {
+    let mut collection = portal.map(|record| record.tourist_tax);
+    // A tourist tax that the portal has stated stays as it is.
+    let mut stated = Folio::default();
+    let is_stated = |base: &PortalStay| {
+        base.tourist_tax > 0 && reservation.stays_of(part).any(|stay| stay.number == base.number)
+    };
+    if portal.is_some_and(|record| record.stays.iter().any(is_stated)) {
+        (stated.lines, posted.lines) =
+            std::mem::take(&mut posted.lines).into_iter().partition(is_tourist_tax);
+        collection = Some(ChannelTouristTax::RemittedByChannel);
+    }
+    let hotel = match collection {
         None | Some(ChannelTouristTax::AsConfigured) => Cow::Borrowed(hotel),
         Some(collected) => Cow::Owned(with_tourist_tax(hotel.clone(), collected)),
     };
@@ -124,6 +154,8 @@ fn retax_part(reservation: &mut Reservation, index: usize, hotel: &Hotel, postin
         (is_external || hotel.absorbs_tax_changes).then(|| gross(&posted, |date| !fixed.contains(&date)));
     let mut quote = booked.clone();
     tax_nights(&mut quote, &posted, &outdated, total, &hotel);
+    quote.taxes.extend(stated.taxes(FolioItem::is_in_room_price));
+    quote.taxes_at_hotel.extend(stated.taxes(FolioItem::is_tax_at_hotel));
     set_prices(reservation, &booked, &quote);
     let part = BookedPart {
         taxes: quote.taxes,
@@ -132,6 +164,10 @@ fn retax_part(reservation: &mut Reservation, index: usize, hotel: &Hotel, postin
     };
     posting.nights(reservation, &part, &fixed);
     reservation.parts[index] = part;
+}
+
+fn is_tourist_tax(line: &FolioLine) -> bool {
+    matches!(line.item, FolioItem::Tax { .. }) && line.taxes.iter().any(TaxAmount::is_tourist_tax)
 }
 
 /// The hotel without the taxes per person that a total cannot contain. A complimentary stay has none, and those that exceed a portal's

@@ -6,8 +6,8 @@ use contracts::reservations::{
 };
 use group::Turn;
 
+use super::check_guest_name;
 use super::links::replace_link;
-use super::sale::hold::check_guest_name;
 use super::{find_expected, mail_guest, record, require_guest, save};
 use crate::{Occasion, Reservations, clock};
 

@@ -154,9 +154,12 @@ pub(crate) fn of_reservation(found: &Reservation) -> Vec<(AdjustmentKey, Adjustm
     lines.chain(prices).map(row).collect()
 }
 
-/// The copies by which a line has moved, was split or was replaced change no amount, and do not count.
+/// The copies by which a line has moved, was split or was replaced change no amount, and do not count. Nor does a share.
 fn of_line(found: &Reservation, line: &FolioLine) -> Option<Adjustment> {
     let by = line.by.as_ref().filter(|_| line.moved_from.or(line.split_from).or(line.replaces).is_none())?;
+    if line.item.is_share() {
+        return None;
+    }
     let is_moved_credit = |id| {
         found.billing.payments.iter().any(|one| one.id == id && one.method == Some(HotelMethod::MovedCredit))
     };
@@ -168,7 +171,8 @@ fn of_line(found: &Reservation, line: &FolioLine) -> Option<Adjustment> {
         (FolioItem::Refund { .. } | FolioItem::PaidBack { .. }, None) if line.amount > 0 => {
             AdjustmentKind::Refund
         }
-        (_, Some(_)) | (FolioItem::PaidElsewhere | FolioItem::PaidBack { .. }, None) => {
+        (_, Some(_))
+        | (FolioItem::PaidElsewhere | FolioItem::PaidAtChannel | FolioItem::PaidBack { .. }, None) => {
             AdjustmentKind::Reversal
         }
         (FolioItem::WriteOff { .. }, None) => AdjustmentKind::WriteOff,

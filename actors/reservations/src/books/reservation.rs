@@ -233,6 +233,11 @@ impl Derivation<'_> {
                 LedgerAccount::of_method(Some(method)),
                 Measure::Refunded { kind: PaymentKind::AtHotel(method) },
             ),
+            FolioItem::PaidAtChannel => (
+                Subject::PaidElsewhere,
+                LedgerAccount::ChannelClearing,
+                Measure::Received { kind: PaymentKind::Elsewhere },
+            ),
             _ => (
                 Subject::PaidElsewhere,
                 LedgerAccount::Opening,

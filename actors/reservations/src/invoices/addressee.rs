@@ -16,13 +16,10 @@ pub(crate) fn email_of(
     guest: impl FnOnce(GuestId) -> Option<GuestRecord>,
 ) -> Option<String> {
     // The guest may have paid the portal a different price, and has its receipt.
-    let is_paid_to_portal = matches!(reservation.origin.source, Source::Channel { .. })
-        && (reservation.folio.paid_elsewhere() > 0
-            || reservation
-                .origin
-                .portal
-                .as_ref()
-                .is_some_and(|one| one.payment == ChannelPayment::VirtualCard));
+    let Reservation { origin, folio, .. } = reservation;
+    let is_paid_to_portal = folio.collected() > 0
+        || origin.portal.as_ref().is_some_and(|one| one.payment == ChannelPayment::VirtualCard)
+        || (matches!(origin.source, Source::Channel { .. }) && folio.paid_before() > 0);
     let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
     if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
         return None;

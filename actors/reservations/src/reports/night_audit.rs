@@ -49,11 +49,20 @@ pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetDay) -> 
     let kinds =
         audit.tasks.chunk_by(|one, next| one.0 == next.0).filter(|tasks| request.tasks.contains(&tasks[0].0));
     for &(task, id, stay) in kinds.flat_map(|tasks| tasks.iter().take(TASKS_LISTED_MAX)) {
-        let stays = reader.reservation(id).into_iter().flat_map(|found| &found.stays);
+        let Some(found) = reader.reservation(id) else { continue };
+        let card = found.due_from_virtual_card();
+        let stays = found.stays.iter();
         let numbers: Vec<_> =
             stays.map(|own| own.number).filter(|number| stay.is_none_or(|stay| stay == *number)).collect();
         for number in numbers {
-            task_stays.extend(reader.stay((id, number), audit.today).map(|listed| (task, listed)));
+            let Some(mut listed) = reader.stay((id, number), audit.today) else { continue };
+            if task == AuditTask::VirtualCard {
+                (listed.due, listed.booking.due, listed.booking.due_from_booker) = (0, card, card);
+            } else if task == AuditTask::OpenBalance {
+                listed.booking.due += card;
+                listed.booking.due_from_booker += card;
+            }
+            task_stays.push((task, listed));
         }
     }
     Ok(Day { lists, audit, task_stays })

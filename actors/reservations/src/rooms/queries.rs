@@ -73,6 +73,7 @@ pub(crate) fn get_tape_chart(
             nights: Nights { from: segment.from, to: until.plus_days(-1) },
             is_locked: option_until.is_none() && segment.is_locked,
             option_until,
+            source: found.origin.source,
         })
     };
     let options = deadlines::open_options(view, hotel.id);

@@ -301,6 +301,8 @@ fn has_amounts(found: &Reservation) -> bool {
     if let Some(portal) = &found.origin.portal {
         amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
         amounts.extend([portal.money.stated, portal.money.collected, portal.money.commission]);
+        amounts.extend(portal.money.card.into_iter().chain([portal.money.stated_paid]));
+        amounts.extend(portal.stays.iter().map(|stay| stay.tourist_tax));
     }
     amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
 }
@@ -360,12 +362,14 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
         }
         FolioItem::Fee { .. } => true,
         FolioItem::Discount | FolioItem::TaxWaiver => !line.reduces.is_empty(),
+        FolioItem::Share { .. } => line.reduces.len() == 1,
         FolioItem::WriteOff { .. } => line.payer.company().is_none() && line.taxes.is_empty(),
         FolioItem::Payment { .. }
         | FolioItem::Refund { .. }
         | FolioItem::Chargeback { .. }
         | FolioItem::PaidBack { .. }
         | FolioItem::Collected
+        | FolioItem::PaidAtChannel
         | FolioItem::PaidElsewhere => line.payer.company().is_none(),
     };
     let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));

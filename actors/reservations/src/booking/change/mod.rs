@@ -66,7 +66,7 @@ pub(crate) fn change_stay(
         access::require(turn.caller(), reservation.hotel, contracts::scope::REFUNDS_WRITE)?;
         // If no night is left, a kept price is a fee.
         let total = change.quote.total + change.penalty;
-        super::sale::agreed_price::sign(turn, &mut reservation, list_total, total);
+        super::agreed_price::sign(turn, &mut reservation, list_total, total);
     }
     let waits = change.payable > 0;
     let is_held = reservation.status() == Status::Held;

@@ -32,8 +32,8 @@ pub(super) fn correct(
     let before = reservation.clone();
     let difference = amount - present;
     let mut money = reservation.portal_money();
-    let paid_before = reservation.folio.paid_before();
-    let collected_with = |transfer: i64| if transfer > 0 { transfer + paid_before } else { 0 };
+    let settled = money.settled(&reservation.folio);
+    let collected_with = |transfer: i64| if transfer > 0 { transfer + settled } else { 0 };
     // Without its record, the transfer follows only once, at the end.
     let mut portal_record = reservation.origin.portal.take();
     match kind {
@@ -47,6 +47,7 @@ pub(super) fn correct(
         }
         ExternalAmount::Collected => (money.collected, money.lacks_fee) = (collected_with(amount), false),
         ExternalAmount::Commission => money.commission = amount,
+        ExternalAmount::Paid => posting.paid_at_channel(&mut reservation.folio, difference),
         ExternalAmount::PaidBefore => posting.paid_elsewhere(&mut reservation.folio, difference),
         ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
             if let Some(method) = kind.method() {
@@ -60,7 +61,9 @@ pub(super) fn correct(
     reservation.origin.portal = portal_record;
     posting.follow_portal(&mut reservation);
     if reservation != before {
-        if kind == ExternalAmount::PaidBefore || (kind.method().is_some() && difference < 0) {
+        if matches!(kind, ExternalAmount::PaidBefore | ExternalAmount::Paid)
+            || (kind.method().is_some() && difference < 0)
+        {
             audit(turn, hotel.id, SecurityKind::PaymentVoided);
         } else if kind.method().is_some() {
             audit(turn, hotel.id, SecurityKind::RefundCreated);
@@ -90,7 +93,7 @@ fn check_range(
     let (min, max) = match kind {
         ExternalAmount::Fee | ExternalAmount::Commission => (0, AMOUNT_MAX),
         ExternalAmount::Collected => (0, reservation.transfers_max().values().sum()),
-        ExternalAmount::PaidBefore => (present - kept, AMOUNT_MAX),
+        ExternalAmount::PaidBefore | ExternalAmount::Paid => ((present - kept).max(0), AMOUNT_MAX),
         ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
             (0, present + kept.min(reservation.booker_totals().credit))
         }

@@ -4,6 +4,8 @@
 
 pub(crate) mod channel;
 mod details;
+pub(crate) mod entered;
+pub(crate) mod matching;
 pub(crate) mod provisional;
 mod quote;
 pub(crate) mod transferred;
@@ -21,6 +23,7 @@ use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::{Turn, View};
 use protocol::Principal;
 
+use self::matching::{Likeness, Profile};
 use self::provisional::Arrived;
 use self::quote::Priced;
 use super::{author, find, record, save};
@@ -91,7 +94,16 @@ pub(crate) fn preview(
         }
         let stored = |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?);
         let stay = arrived(external).and_then(|arrived| arrived.find(&hotel, stored));
-        Ok(if stay.is_some() { RecordOutcome::Completed } else { RecordOutcome::Created })
+        let similar =
+            Profile::of_row(external).and_then(|row| row.in_view(view, hotel.id).into_iter().next());
+        Ok(match similar {
+            Some((Likeness::Number, known)) => compare(&known, external),
+            _ if stay.is_some() => RecordOutcome::Completed,
+            Some((likeness, other)) => {
+                RecordOutcome::Resembles { reservation: other.id, is_certain: likeness == Likeness::Details }
+            }
+            None => RecordOutcome::Created,
+        })
     };
     Ok(request.reservations.iter().map(outcome).collect())
 }
@@ -126,7 +138,16 @@ fn compare(known: &Reservation, external: &ExternalReservation) -> RecordOutcome
         (Status::Cancelled, _) | (_, ExternalStatus::Cancelled) => false,
         _ => external.stays.iter().all(|stay| has(stay.dates)),
     };
-    if is_same { RecordOutcome::Unchanged } else { RecordOutcome::Differs }
+    let has_payment = external.paid <= known.totals().paid;
+    if is_same && has_payment { RecordOutcome::Unchanged } else { RecordOutcome::Differs }
+}
+
+/// Who collects the price of an imported booking, unless that is the hotel.
+fn imported_payment(external: &ExternalReservation) -> Option<ChannelPayment> {
+    let price: i64 = external.stays.iter().map(|stay| stay.total).sum();
+    let collects_all = price > 0 && external.details.collected >= price;
+    let card = external.details.has_virtual_card.then_some(ChannelPayment::VirtualCard);
+    card.or(collects_all.then_some(ChannelPayment::AtChannel))
 }
 
 /// The key in [`BY_EXTERNAL_ID`].
@@ -183,6 +204,7 @@ impl<'a> Recorder<'a> {
             .find_map(|key| turn.get(&BY_EXTERNAL_ID, &key))
             .or_else(own);
         let known = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id);
+        let known = known.or_else(|| Profile::of_row(external)?.by_number(turn, self.hotel.id));
         if let Some(known) = known {
             return Recorded {
                 reservation: known.id,
@@ -201,8 +223,7 @@ impl<'a> Recorder<'a> {
         if external.source.is_provisional() {
             reservation.booker.details.language = self.hotel.language.clone().unwrap_or_default();
         }
-        let goes_on = matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
-            && reservation.dates().check_out() >= self.posting.today;
+        let goes_on = self.goes_on(external);
         if !goes_on && reservation.was_imported() {
             reservation.billing.invoiced_by = InvoicedBy::OtherSystem;
         }
@@ -215,10 +236,29 @@ impl<'a> Recorder<'a> {
         if let Some(commission) = commission {
             let mut record = channel::base::of(&reservation);
             record.money.commission = commission;
+            let collected = self.collected(external);
+            if collected > 0 {
+                (record.money.stated, record.money.collected) = (collected, collected);
+                record.money.was_listed_apart = true;
+            }
+            record.payment = imported_payment(external).unwrap_or(record.payment);
             reservation.origin.portal = Some(Box::new(record));
         }
         let (saved, overbooked) = self.save(turn, reservation);
         Recorded { reservation: saved.id, outcome: RecordOutcome::Created, overbooked }
+    }
+
+    /// Whether its guests are still to come or to leave.
+    fn goes_on(&self, external: &ExternalReservation) -> bool {
+        matches!(external.status, ExternalStatus::Confirmed | ExternalStatus::CheckedIn)
+            && external.stays.iter().any(|stay| stay.dates.check_out() >= self.posting.today)
+    }
+
+    /// The part of an imported booking's payment that goes to its portal's account.
+    fn collected(&self, external: &ExternalReservation) -> i64 {
+        let is_open =
+            matches!(external.source, Source::Import { name: Some(_), .. }) && self.goes_on(external);
+        if is_open { external.details.collected.min(external.paid).max(0) } else { 0 }
     }
 
     /// Saves a reservation that has taken its rooms, and returns it with its overbooked nights.
@@ -285,7 +325,7 @@ impl<'a> Recorder<'a> {
         record(&mut reservation, booked_at, TimelineEvent::Confirmed);
         // A past stay is posted on its check-out date, so that it appears in the reports for that period.
         let posting = Posting { today: self.posting.today.min(dates.check_out()), ..self.posting };
-        let mut paid = external.paid;
+        let mut paid = external.paid - self.collected(external);
         let fee = if details.charges.is_none() { external.paid } else { 0 };
         match external.status {
             ExternalStatus::Confirmed => posting.open(&mut reservation),

@@ -11,8 +11,8 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use super::details;
-use crate::booking::sale::agreed_price::{of_day_use, set_total};
-use crate::booking::sale::hold::check_guest_name;
+use crate::booking::agreed_price::{of_day_use, set_total};
+use crate::booking::check_guest_name;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::check_bounds;
 use crate::zone;

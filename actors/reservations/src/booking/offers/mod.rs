@@ -54,6 +54,7 @@ pub(crate) fn get_offers(
         found.as_ref(),
         window.today,
     )?;
+    let is_new_by_staff = is_staff && found.is_none();
     let shop = Shop {
         view,
         caller,
@@ -66,7 +67,8 @@ pub(crate) fn get_offers(
         pick_up,
         company,
         has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
-        is_overridden: request.overrides_restrictions && found.is_none() && is_staff,
+        is_overridden: (request.overrides_restrictions || request.includes_sold_out) && is_new_by_staff,
+        includes_sold_out: request.includes_sold_out && is_new_by_staff,
     };
     let found = found.map(|found| split::for_change(found, request.changed_room)).transpose()?;
     let mut offers = match &found {

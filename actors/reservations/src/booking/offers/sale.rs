@@ -39,6 +39,7 @@ pub(super) struct Shop<'a> {
     pub company: super::company::CompanyTerms,
     /// Whether restrictions and closed nights are ignored.
     pub is_overridden: bool,
+    pub includes_sold_out: bool,
     /// Whether cards can be charged.
     pub has_bank: bool,
 }
@@ -172,7 +173,7 @@ impl<'a> Sale<'a> {
     /// The offers of one room type, without chosen extras.
     pub fn offers_of(&self, stock: &Stock<'_>, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
         let Stock { room_type, rooms_left, .. } = *stock;
-        if rooms_left < rooms || !room_type.fits(guests, children, rooms) {
+        if (rooms_left < rooms && !self.shop.includes_sold_out) || !room_type.fits(guests, children, rooms) {
             return Vec::new();
         }
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());

@@ -3,19 +3,20 @@
 
 use contracts::payments::{NotPayable, Tender};
 use contracts::reservations::{
-    BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, Quote, Refusal, RequestReason,
-    Reservation, Room, Stay, TimelineEvent,
+    BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, PortalEntry, Quote, Refusal,
+    RequestReason, Reservation, Room, Stay, TimelineEvent,
 };
 use contracts::scope;
-use domain::{Date, Money, RoomId};
+use domain::{Date, Hotel, Money, RoomId};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::hold::Restrictions;
-use super::{agreed_price, desk_terms, hold};
+use super::{desk_terms, hold};
 use crate::booking::dues::{collect, open};
+use crate::booking::external::entered;
 use crate::booking::stay::assign_room;
-use crate::booking::{author, record, save};
+use crate::booking::{agreed_price, author, record, save};
 use crate::folio::Posting;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::outages::check_reason;
@@ -60,6 +61,13 @@ pub(crate) fn book_for_guest(
         details.language =
             own.or_else(|| turn.get(&HOTELS, &quote.hotel)?.hotel.language).unwrap_or_default();
     }
+    if terms.portal.is_some() {
+        let pays_later = matches!(payment, DeskPayment::AtHotel | DeskPayment::Deposit);
+        if !pays_later || is_day_use || terms.option_until.is_some() || quote.block.is_some() {
+            return Err(Refusal::Invalid(InvalidField::PortalTerms));
+        }
+        (quote, payment) = (quote.without_compulsory_charges(), DeskPayment::AtHotel);
+    }
     super::company::choose(turn, &mut quote, company, &mut payment, &mut terms)?;
     let is_held = payment == DeskPayment::Card || terms.option_until.is_some();
     if is_day_use && (quote.stay.length() > 1 || !quote.current_extras().is_empty() || is_held) {
@@ -79,6 +87,7 @@ pub(crate) fn book_for_guest(
         }
     }
     let total = day_charge.as_ref().map_or(quote.total, |charge| charge.amount);
+    let portal = terms.portal.as_ref().map(|entry| check_portal(turn, &quote, entry)).transpose()?;
     if payment == DeskPayment::Link {
         check_link(&quote, &guest)?;
     }
@@ -89,7 +98,12 @@ pub(crate) fn book_for_guest(
     if is_late && terms.option_until.is_some() {
         return Err(Refusal::Invalid(InvalidField::OptionDate));
     }
-    let room = room.map(|room| free_room(turn, &quote, room, today)).transpose()?;
+    let restrictions = match (&portal, &override_reason) {
+        (Some(_), _) => Restrictions::SoldElsewhere,
+        (None, Some(_)) => Restrictions::Overridden,
+        (None, None) => Restrictions::Apply,
+    };
+    let room = room.map(|room| free_room(turn, &quote, room, today, restrictions)).transpose()?;
     let owner = Owner::Hotel(quote.hotel);
     let request = Hold {
         quote,
@@ -102,7 +116,6 @@ pub(crate) fn book_for_guest(
         has_verified_account: false,
         return_url: None,
     };
-    let restrictions = if override_reason.is_some() { Restrictions::Overridden } else { Restrictions::Apply };
     let mut reservation = hold::hold_for(turn, request, owner, restrictions)?;
     // No writes above the hold, no refusals below it.
     let now = clock::now(turn, reservation.hotel);
@@ -137,9 +150,28 @@ pub(crate) fn book_for_guest(
         Posting::at(turn, &reservation, now).charge(&mut reservation.folio, charge, author(turn));
         super::company::bill_day_use(&mut reservation.folio);
     }
+    if let Some(entry) = &terms.portal {
+        // The confirmation depends on the source, and the portal's money on the confirmed folio.
+        reservation.origin.source = entered::source(entry);
+    }
     desk_terms::conclude(turn, &mut reservation, payment, &terms, now);
+    if let Some((entry, hotel)) = portal {
+        return Ok(entered::save_new(turn, &hotel, reservation, entry));
+    }
     begin_payment(turn, &mut reservation, payment, now);
     Ok(if reservation == held { held } else { save(turn, reservation, now) })
+}
+
+/// The entry and its hotel, if the entry is valid for a new booking.
+fn check_portal<'a>(
+    turn: &Turn<'_, Reservations>,
+    quote: &Quote,
+    entry: &'a PortalEntry,
+) -> Result<(&'a PortalEntry, Hotel), Refusal> {
+    let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let covered = if quote.routing.bills_rooms() { 0 } else { quote.total - quote.extras_total() };
+    entered::check(turn, &hotel, entry, None, covered, quote.total)?;
+    Ok((entry, hotel))
 }
 
 fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
@@ -155,13 +187,21 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
 
 /// The room, if it is available for the quote's stay. A room of another type also needs availability in that
 /// type.
-fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId, today: Date) -> Result<Room, Refusal> {
+fn free_room(
+    turn: &Turn<'_, Reservations>,
+    quote: &Quote,
+    id: RoomId,
+    today: Date,
+    restrictions: Restrictions,
+) -> Result<Room, Refusal> {
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
     let mut stays = quote.stays(&[], 0);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
-    let wanted = room_nights::of_nights(stays.iter().flat_map(|stay| &stay.nights));
-    room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, today)?;
+    if restrictions != Restrictions::SoldElsewhere {
+        let wanted = room_nights::of_nights(stays.iter().flat_map(|stay| &stay.nights));
+        room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, today)?;
+    }
     Ok(room)
 }
 

@@ -12,7 +12,7 @@ use super::confirm_unpaid::confirm_if_free;
 use super::hold_limits::{self, End};
 use super::unpaid;
 use crate::blocks::pick_up;
-use crate::booking::{author, write};
+use crate::booking::{author, check_guest_name, write};
 use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
@@ -30,6 +30,8 @@ pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<R
 pub(crate) enum Restrictions {
     Apply,
     Overridden,
+    /// A portal has sold the stay, so it needs no free room either. The caller confirms it, and marks an overbooking.
+    SoldElsewhere,
 }
 
 /// Holds rooms for `owner`, who differs from the caller when staff book.
@@ -90,7 +92,9 @@ pub(crate) fn hold_for(
         let is_short = |night: &Date| {
             *night >= first_sold && calendar.free(*night, own) < rooms_needed(quote, part.room_type, *night)
         };
-        if let Some(night) = stay.nights().find(is_short) {
+        if restrictions != Restrictions::SoldElsewhere
+            && let Some(night) = stay.nights().find(is_short)
+        {
             return Err(Refusal::SoldOut { night });
         }
         inventory.push((part.room_type, stay, part.rooms, own));
@@ -123,7 +127,9 @@ pub(crate) fn hold_for(
         availability.push(calendar.availability(reservation.hotel, stay.nights(), inventory));
     }
     unpaid::limit_hold(turn, &mut reservation, now);
-    confirm_if_free(turn, &mut reservation, now);
+    if restrictions != Restrictions::SoldElsewhere {
+        confirm_if_free(turn, &mut reservation, now);
+    }
     if reservation.status() != Status::Confirmed {
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
     }
@@ -161,14 +167,6 @@ pub(in crate::booking) fn rooms_needed(quote: &Quote, room_type: RoomTypeId, nig
         part.room_type == room_type && (part.stay.check_in()..part.stay.check_out()).contains(&night)
     };
     quote.changed_parts().filter(takes).map(|part| part.rooms).sum()
-}
-
-/// Refuses an invalid guest name, or a name for a room that does not exist.
-pub(in crate::booking) fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
-    let chars_max = 120;
-    let is_name =
-        name.is_none_or(|name| !domain::text::is_blank(name) && name.chars().count() <= chars_max as usize);
-    if is_name && has_room { Ok(()) } else { Err(Refusal::Invalid(InvalidField::GuestName { chars_max })) }
 }
 
 fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {

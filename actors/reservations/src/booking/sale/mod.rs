@@ -1,6 +1,5 @@
 //! The steps from an offer to a confirmed reservation, and the limits that apply to them.
 
-pub(super) mod agreed_price;
 pub(crate) mod book_for_guest;
 mod company;
 pub(crate) mod confirm_unpaid;

@@ -48,33 +48,43 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
         (stay.state == StayState::Expected).then(|| check_time(now, &zone, from, None))
     })?;
     // No writes above this line, no refusals below it.
-    end_pending_change(turn, &mut reservation, now);
-    split::before_ending(&mut reservation, &stays);
-    let before = room_nights::of_reservation(&reservation);
+    mark_no_show(turn, &mut reservation, &stays, (now, times.end_of_day(&zone, now)), true);
+    Ok(save(turn, reservation, now))
+}
+
+/// Makes no-shows of expected stays, which can be undone until `final_at`. Returns the fee of their policies, which is posted only with
+/// `takes_fee`, and only as far as it can be kept.
+pub(in crate::booking) fn mark_no_show(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    stays: &[u16],
+    (now, final_at): (Timestamp, Timestamp),
+    takes_fee: bool,
+) -> i64 {
+    end_pending_change(turn, reservation, now);
+    split::before_ending(reservation, stays);
+    let before = room_nights::of_reservation(reservation);
     let departure = reservation.departure();
     let is_chosen = |stay: &Stay| stays.contains(&stay.number);
     let parts = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_chosen));
-    let fee = parts
-        .map(|part| reservation.fee_quote_of(part).penalty_at(now))
-        .sum::<i64>()
-        .min(reservation.policy_fee_max());
-    let final_at = times.end_of_day(&zone, now);
+    let by_policy: i64 = parts.map(|part| reservation.fee_quote_of(part).penalty_at(now)).sum();
+    let fee = if takes_fee { by_policy.min(reservation.policy_fee_max()) } else { 0 };
     let lines_before = reservation.folio.lines.len();
-    each(&mut reservation, &stays)
+    each(reservation, stays)
         .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
-    room_nights::exchange(turn, &reservation, &before, &room_nights::of_reservation(&reservation), now);
-    let posting = Posting::at(turn, &reservation, now);
+    room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
+    let posting = Posting::at(turn, reservation, now);
     if reservation.status() == Status::NoShow {
-        posting.void_stay(&mut reservation, FeeKind::NoShow, fee);
-        collect::restart(turn, &mut reservation);
+        posting.void_stay(reservation, FeeKind::NoShow, fee);
+        collect::restart(turn, reservation);
     } else {
-        posting.shorten(&mut reservation, FeeKind::NoShow, fee);
+        posting.shorten(reservation, FeeKind::NoShow, fee);
     }
-    settle(&mut reservation, &stays, lines_before, final_at);
-    follow_settlement(turn, &reservation, departure);
-    collect::schedule(turn, &reservation, now);
-    record_each(&mut reservation, &stays, now, TimelineEvent::NoShow);
-    Ok(save(turn, reservation, now))
+    settle(reservation, stays, lines_before, final_at);
+    follow_settlement(turn, reservation, departure);
+    collect::schedule(turn, reservation, now);
+    record_each(reservation, stays, now, TimelineEvent::NoShow);
+    by_policy
 }
 
 /// Records the folio lines after the first `lines_before` as the settlement of these stays. An overpayment is

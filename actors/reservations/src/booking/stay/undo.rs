@@ -117,7 +117,7 @@ fn with_companions(reservation: &Reservation, stays: Vec<u16>) -> Vec<u16> {
     };
     let is_shared = |range: &std::ops::Range<usize>| {
         let posted = reservation.folio.lines.get(range.clone()).unwrap_or_default();
-        posted.iter().any(|line| line.stay.is_none() && !line.item.is_extra())
+        posted.iter().any(|line| line.stay.is_none() && !line.item.is_extra() && !line.item.is_share())
     };
     let shared: Vec<_> =
         stays.iter().filter_map(|stay| lines(reservation.stay(*stay)?)).filter(is_shared).collect();

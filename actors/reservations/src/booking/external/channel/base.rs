@@ -1,6 +1,6 @@
 //! The merge base: a reservation in the form that is compared with its portal's messages.
 
-use contracts::reservations::{PortalRecord, PortalStay, Reservation, State, Stay};
+use contracts::reservations::{PortalRecord, PortalStay, Reservation, Source, State, Stay};
 use domain::StayDates;
 use protocol::codec;
 
@@ -46,8 +46,38 @@ pub(super) fn stay(reservation: &Reservation, stay: &Stay) -> PortalStay {
         adults: stay.adults,
         children: stay.children.clone(),
         gross,
+        tourist_tax: 0,
         prices: stay.nights.iter().map(|night| night.price).collect(),
         name_check: name_check(stay.guest_name.as_deref()),
+    }
+}
+
+/// Prepares a reservation that was entered by hand for the first message of its portal, which has the `wanted` rooms.
+pub(super) fn adopt(reservation: &mut Reservation, channel: &str, wanted: &[&PortalStay]) {
+    let mut record = of(reservation);
+    // Staff may have added a room because the portal has. It must not be booked a second time.
+    for index in 0..reservation.stays.len() {
+        let own = stay(reservation, &reservation.stays[index]);
+        let is_alike = |one: &&PortalStay| (one.room_type, one.dates) == (own.room_type, own.dates);
+        let is_missing = record.stays.len() < wanted.len()
+            && record.stays.iter().filter(is_alike).count() < wanted.iter().copied().filter(is_alike).count();
+        if is_missing && !reservation.stays[index].is_external && reservation.state == State::Confirmed {
+            reservation.stays[index].is_external = true;
+            record.stays.push(own);
+        }
+    }
+    reservation.origin.portal = Some(Box::new(record));
+    // Reports list each spelling of a portal separately.
+    if let Source::Channel { name, .. } = &mut reservation.origin.source {
+        channel.clone_into(name);
+    }
+    // The booking is real, so going live must not cancel it, unless it has a test's money.
+    let has_money = !(reservation.billing.payments.is_empty() && reservation.billing.settled.is_empty())
+        || reservation.dues.open_payment.is_some()
+        || reservation.valid_invoices().next().is_some()
+        || reservation.valid_company_invoices().next().is_some();
+    if !has_money && !reservation.origin.is_discarded {
+        reservation.origin.test_bank = None;
     }
 }
 

@@ -1,12 +1,13 @@
 //! A portal's booking in the hotel's room types and currency, divided into reservations.
 
 use contracts::channels::{
-    CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX, ChannelStay, ChannelTouristTax, ExchangeRate, Problem,
+    CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX, ChannelStatus, ChannelStay, ChannelTouristTax, ExchangeRate,
+    IncludedCharge, Problem, TOURIST_TAX_NAME,
 };
 use contracts::reservations::{ExternalStay, InvalidField, PARTS_MAX, PortalStay, Quote};
 use domain::pricing::{allocate, round};
 use domain::tourist_tax::{Occupancy, due};
-use domain::{Date, Hotel, Money, RatePlanId, RoomType, RoomTypeId, StayDates, TaxDue, TaxKind};
+use domain::{Date, Hotel, Money, RatePlanId, RoomType, RoomTypeId, StayDates, TaxAmount, TaxDue, TaxKind};
 
 use super::{Revision, base};
 use crate::booking::external::quote;
@@ -24,6 +25,11 @@ pub(super) struct Part {
     pub commission: Option<i64>,
     pub fee: Option<i64>,
     pub collected: Option<i64>,
+    pub paid: Option<i64>,
+    /// The amount on the virtual card.
+    pub card: Option<i64>,
+    /// [`PortalRecord::included`](contracts::reservations::PortalRecord::included).
+    pub included: Vec<IncludedCharge>,
 }
 
 impl Part {
@@ -47,7 +53,7 @@ pub(super) struct IncomingStay {
 /// How much of a room's price is known.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Price {
-    /// Staff have yet to set an exchange rate.
+    /// Staff have yet to set an exchange rate, or to answer a doubt.
     Unknown,
     Total,
     ByNight,
@@ -68,6 +74,22 @@ pub(in crate::booking) fn with_tourist_tax(mut hotel: Hotel, collected: ChannelT
     hotel
 }
 
+/// The hotel's tourist tax that a portal's amount stands for, so that both have one account.
+fn tourist_tax(hotel: &Hotel, people: Occupancy<'_>) -> TaxAmount {
+    let own =
+        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+    own.into_iter().flatten().next().unwrap_or_else(|| {
+        let rule = hotel.taxes.iter().find(|tax| tax.kind == TaxKind::Tourist);
+        TaxAmount {
+            id: rule.map(|tax| tax.id.clone()).unwrap_or_default(),
+            name: rule.map_or(TOURIST_TAX_NAME, |tax| tax.name.as_str()).to_owned(),
+            base: i64::from(people.guests) * i64::from(people.nights),
+            kind: TaxKind::Tourist,
+            ..TaxAmount::default()
+        }
+    })
+}
+
 pub(super) fn external(stay: &PortalStay, guest_name: Option<String>) -> ExternalStay {
     ExternalStay {
         room_type: stay.room_type,
@@ -84,7 +106,7 @@ pub(super) fn external(stay: &PortalStay, guest_name: Option<String>) -> Externa
 
 /// Keeps each room in the reservation that already has it, according to `bases`. This matters after an
 /// import, which splits a booking by the status of its rooms.
-pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
+fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
     let used = parts.iter().take_while(|part| !part.stays.is_empty()).count();
     for own in 0..used {
         for wanted in std::mem::take(&mut parts[own].stays) {
@@ -92,7 +114,7 @@ pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
                 (base.room_type, base.dates) == (wanted.stay.room_type, wanted.stay.dates)
             };
             let mut places = std::iter::once(own).chain(used..bases.len());
-            let found = places.find_map(|place| Some((place, bases[place].iter().position(is_it)?)));
+            let found = places.find_map(|place| Some((place, bases.get(place)?.iter().position(is_it)?)));
             if let Some((place, nth)) = found {
                 bases[place].remove(nth);
             }
@@ -101,10 +123,20 @@ pub(super) fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
     }
 }
 
+/// Divides an amount among the parts, up to their prices. The first reservation has the fee, and so takes the rest.
+fn divide_amount(parts: &mut [Part], amount: Option<i64>, field: fn(&mut Part) -> &mut Option<i64>) {
+    let Some(mut left) = amount else { return };
+    for part in parts.iter_mut().skip(1) {
+        let share = left.min(part.price() - part.collected.unwrap_or(0));
+        (*field(part), left) = (Some(share), left - share);
+    }
+    *field(&mut parts[0]) = Some(left);
+}
+
 impl Revision<'_> {
     /// Splits the booking into [`RESERVATIONS_MAX`] parts, padded with empty ones. `None` if nothing can be
     /// applied.
-    pub(super) fn parts(&mut self, is_known: bool) -> Option<Vec<Part>> {
+    pub(super) fn parts(&mut self, is_known: bool, bases: Vec<Vec<PortalStay>>) -> Option<Vec<Part>> {
         let booking = &self.request.booking;
         let start = booking.stays.iter().map(|stay| stay.check_in).min().unwrap_or(Date(0));
         let has_nights = |stay: &ChannelStay| {
@@ -112,37 +144,56 @@ impl Revision<'_> {
         };
         let mut periods = vec![Vec::new(); PERIODS_MAX];
         if (1..=CHANNEL_STAYS_MAX).contains(&booking.stays.len()) && booking.stays.iter().all(has_nights) {
-            for stay in booking.stays.iter().filter(|_| !(booking.is_cancelled && is_known)) {
+            for stay in booking.stays.iter().filter(|_| !(booking.has_ended() && is_known)) {
                 self.divide(stay, start, &mut periods);
             }
+            self.divide_tourist_tax(&mut periods);
         } else {
             self.report(Problem::Stays);
-            if !booking.is_cancelled {
+            if !booking.has_ended() {
                 return None;
             }
         }
         let commission = booking.commission.and_then(|money| self.convert(money));
-        let fee = booking.cancellation_fee.filter(|_| booking.is_cancelled || is_known);
-        // The rooms of a cancellation matter only if a new reservation must be created to carry its fee.
-        if booking.is_cancelled && (is_known || fee.is_none_or(|fee| fee.amount <= 0)) {
+        let fee = booking
+            .cancellation_fee
+            .filter(|_| booking.is_cancelled() || is_known || self.may_have_unseen_rooms());
+        // The rooms of a cancellation matter only if a new reservation must be created to carry its fee or its payment.
+        let has_money = fee.into_iter().chain(booking.paid).any(|money| money.amount > 0);
+        if booking.has_ended() && (is_known || !has_money) {
             self.outcome.problems.clear();
         }
         let fee = fee.and_then(|money| self.convert(money));
-        let further_fee = fee.and(booking.is_cancelled.then_some(0));
-        let mut parts = vec![Part { fee: further_fee, ..Part::default() }; RESERVATIONS_MAX];
+        let further_fee = fee.and(booking.has_ended().then_some(0));
+        let further = Part { fee: further_fee, commission: commission.and(Some(0)), ..Part::default() };
+        let mut parts = vec![further; RESERVATIONS_MAX];
         (parts[0].fee, parts[0].commission) = (fee, commission);
         for (part, stays) in parts.iter_mut().zip(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX))) {
             part.stays = stays.to_vec();
         }
-        if let Some(mut left) = booking.collected.map(|money| self.convert(money).unwrap_or(0)) {
-            // The first reservation has the fee, and so takes the rest.
-            for part in parts.iter_mut().skip(1) {
-                let share = left.min(part.price());
-                (part.collected, left) = (Some(share), left - share);
-            }
-            parts[0].collected = Some(left);
-        }
+        keep_places(&mut parts, bases);
+        let collected = booking.collected.map(|money| self.convert(money).unwrap_or(0));
+        divide_amount(&mut parts, collected, |part| &mut part.collected);
+        // A bare cancellation does not say that anything was refunded.
+        let nothing = (!booking.stays.is_empty()).then_some(Money::new(0, self.recorder.hotel.currency));
+        let paid = booking.paid.or(nothing).and_then(|money| self.convert(money));
+        divide_amount(&mut parts, paid, |part| &mut part.paid);
+        let card = booking.card.amount.and_then(|money| self.convert(money));
+        divide_amount(&mut parts, card, |part| &mut part.card);
+        parts[0].included = booking.included.iter().filter(|one| !one.is_tourist_tax).cloned().collect();
         Some(parts)
+    }
+
+    /// Divides the tourist tax within the price among the rooms, in proportion to their prices.
+    fn divide_tourist_tax(&mut self, periods: &mut [Vec<IncomingStay>]) {
+        let booking = &self.request.booking;
+        let taxes = booking.included.iter().filter(|one| one.is_tourist_tax);
+        let tax: i64 = taxes.filter_map(|one| self.convert(one.amount)).sum();
+        let prices: Vec<i64> = periods.iter().flatten().map(|one| one.stay.gross.iter().sum()).collect();
+        let shares = allocate(tax, &prices, self.recorder.hotel.currency.rounding_increment());
+        for (one, share) in periods.iter_mut().flatten().zip(shares) {
+            one.stay.tourist_tax = share;
+        }
     }
 
     /// Adds a room to each period in which it has nights. The first period begins on `start`.
@@ -181,6 +232,7 @@ impl Revision<'_> {
                     adults: stay.adults,
                     children: children.clone(),
                     gross: gross[night(from)..night(to)].to_vec(),
+                    tourist_tax: 0,
                     prices: Vec::new(),
                     name_check: base::name_check(stay.guest_name.as_deref()),
                 },
@@ -192,8 +244,13 @@ impl Revision<'_> {
         }
     }
 
-    /// Converts an amount to the hotel's currency. `None` until staff have set an exchange rate.
+    /// Converts an amount to the hotel's currency. `None` until staff have set an exchange rate, and for each amount of a request or
+    /// of a message with doubts.
     fn convert(&mut self, money: Money) -> Option<i64> {
+        let booking = &self.request.booking;
+        if booking.status == ChannelStatus::Requested || !booking.doubts.is_empty() {
+            return None;
+        }
         let from = money.currency;
         let to = self.recorder.hotel.currency;
         let fits = |rate: &&ExchangeRate| (rate.from.currency, rate.to.currency) == (from, to);
@@ -221,7 +278,17 @@ impl Revision<'_> {
         };
         let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);
         let per_person = taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
-        let quote = if (1..per_person).contains(&room.total) {
+        let stated = stay.tourist_tax.min(room.total);
+        let quote = if stated > 0 {
+            let each = stated / i64::from(stay.dates.length());
+            room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
+            room.total -= stated;
+            let untaxed = with_tourist_tax(hotel.clone(), ChannelTouristTax::RemittedByChannel);
+            let mut quote = quote::of_stay(&room, &untaxed, &self.zone)?;
+            quote.taxes.push(TaxAmount { amount: stated, ..tourist_tax(hotel, people) });
+            quote.total += stated;
+            quote
+        } else if (1..per_person).contains(&room.total) {
             // The total is too small to include the tourist taxes, so they are payable at the hotel.
             quote::of_stay(&room, &with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel), &self.zone)?
         } else {

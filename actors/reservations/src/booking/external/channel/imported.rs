@@ -2,7 +2,7 @@
 //! portal's first message.
 
 use contracts::channels::{
-    BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, Decisions, Origin, Side,
+    BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay, Decisions, Origin, Side,
 };
 use contracts::reservations::{
     ApplyChannelBooking, ExternalReservation, ExternalStay, IMPORTED_NAME, PortalStay, RecordOutcome,
@@ -12,7 +12,7 @@ use domain::{ChannelMessageId, Hotel, Money};
 use group::Turn;
 
 use super::{Revision, base};
-use crate::booking::external::Recorder;
+use crate::booking::external::{Recorder, imported_payment};
 use crate::booking::{find, save};
 use crate::{Reservations, zone};
 
@@ -45,7 +45,9 @@ pub(crate) fn complete(
         outcome: BookingOutcome::default(),
         claims: Vec::new(),
     };
-    let Some(part) = revision.parts(true).into_iter().flatten().next() else { return RecordOutcome::Differs };
+    let Some(part) = revision.parts(true, Vec::new()).into_iter().flatten().next() else {
+        return RecordOutcome::Differs;
+    };
     if revision.revise(turn, found, request.booking.id.clone(), part).is_err() {
         return RecordOutcome::Differs;
     }
@@ -57,7 +59,7 @@ pub(crate) fn complete(
     let posting = revision.recorder.posting;
     if let Some(record) = found.origin.portal.as_mut().filter(|_| paid > 0) {
         posting.paid_elsewhere(&mut found.folio, paid);
-        record.was_imported = true;
+        (record.was_imported, record.money.was_listed_apart) = (true, row.details.collected > 0);
         save(turn, found, posting.now);
     }
     RecordOutcome::Completed
@@ -65,6 +67,7 @@ pub(crate) fn complete(
 
 fn booking(hotel: &Hotel, row: &ExternalReservation, desk: &PortalStay) -> ChannelBooking {
     let (channel, id) = row.source.external_id().unwrap_or_default();
+    let collected = row.details.collected.min(row.paid);
     let mut guest = row.guest.clone();
     if guest.name == IMPORTED_NAME {
         guest.name.clear();
@@ -73,16 +76,14 @@ fn booking(hotel: &Hotel, row: &ExternalReservation, desk: &PortalStay) -> Chann
         channel: channel.to_owned(),
         id: id.to_owned(),
         revision: 1,
-        is_cancelled: false,
         guest,
         country: row.country.clone(),
         requests: row.details.requests.clone(),
         stays: row.stays.iter().map(|stay| room(hotel, stay, desk)).collect(),
-        cancellation_fee: None,
         commission: Some(Money::new(row.details.commission, hotel.currency)),
-        collected: None,
-        payment: ChannelPayment::AtHotel,
-        tourist_tax: ChannelTouristTax::AsConfigured,
+        collected: (collected > 0).then(|| Money::new(collected, hotel.currency)),
+        payment: imported_payment(row).unwrap_or(ChannelPayment::AtHotel),
+        ..ChannelBooking::default()
     }
 }
 

@@ -9,6 +9,7 @@ use contracts::channels::{Clash, GuestField, Problem, Side, StaySummary};
 use contracts::reservations::{
     InvalidField, Night, PortalRecord, PortalStay, Quote, Reservation, Status, Stay, StayState,
 };
+use domain::pricing::allocate;
 use domain::{Date, Money};
 
 use super::conversion::{IncomingStay, Price};
@@ -93,6 +94,8 @@ impl Revision<'_> {
             let has_own_nights = desk.dates.nights().any(|night| on(base, night).is_none());
             let side = if stay.state != StayState::Expected {
                 plan.is_too_late = true;
+                None
+            } else if !self.request.booking.doubts.is_empty() {
                 None
             } else if has_own_nights {
                 self.clash(Some(&desk), None)
@@ -200,6 +203,14 @@ impl Revision<'_> {
             stay.gross =
                 stay.dates.nights().map(|night| on(base, night).map_or(0, |(gross, _)| gross)).collect();
         }
+        if wanted.price == Price::Unknown {
+            stay.tourist_tax = base.tourist_tax;
+        }
+        // A message with doubts does not lower the price, even if it drops nights.
+        if !self.request.booking.doubts.is_empty() && total(stay) != total(base) {
+            let increment = self.recorder.hotel.currency.rounding_increment();
+            stay.gross = allocate(total(base), &vec![1; stay.gross.len()], increment);
+        }
     }
 
     /// The side that staff have chosen. If they have not chosen yet, reports the clash.
@@ -268,10 +279,9 @@ fn merge(base: &PortalStay, desk: &PortalStay, portal: &PortalStay) -> (PortalSt
         [_, own, new] => new.or(own).map_or(0, |(gross, _)| gross),
     };
     let gross = dates.nights().map(price).collect();
-    (
-        PortalStay { dates, gross, adults: party.adults, children: party.children.clone(), ..room.clone() },
-        clashes,
-    )
+    let children = party.children.clone();
+    let tourist_tax = portal.tourist_tax;
+    (PortalStay { dates, gross, tourist_tax, adults: party.adults, children, ..room.clone() }, clashes)
 }
 
 /// Whether a change would undo a check-in, or a mid-stay move to another room type.
@@ -300,4 +310,5 @@ fn total(stay: &PortalStay) -> i64 {
 fn is_same(one: &PortalStay, other: &PortalStay) -> bool {
     (one.room_type, one.rate_plan, one.dates, one.adults, &one.children, &one.gross)
         == (other.room_type, other.rate_plan, other.dates, other.adults, &other.children, &other.gross)
+        && one.tourist_tax == other.tourist_tax
 }

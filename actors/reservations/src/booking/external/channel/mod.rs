@@ -5,10 +5,12 @@ pub(crate) mod base;
 pub(in crate::booking) mod conversion;
 pub(super) mod imported;
 mod merge;
+pub(crate) mod recognise;
 mod revise;
+mod status;
 pub(crate) mod tasks;
 
-use contracts::channels::{BookingApplied, BookingOutcome, Origin, Problem, booking_key};
+use contracts::channels::{BookingApplied, BookingOutcome, ChannelStatus, Origin, Problem, booking_key};
 use contracts::reservations::{
     ApplyChannelBooking, ExternalDetails, ExternalReservation, ExternalStatus, FeeKind,
     GetChannelReservation, InvalidField, PortalMoney, PortalRecord, PortalStay, Quote, Refusal, Reservation,
@@ -56,8 +58,9 @@ pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBoo
     let outcome = match turn.get(&HOTELS, &hotel) {
         Some(managed) => {
             let hotel = conversion::with_tourist_tax(managed.hotel, booking.tourist_tax);
+            let decided = status::decided(turn, request, key);
             let mut revision = Revision {
-                request,
+                request: &decided,
                 recorder: Recorder::new(turn, &hotel),
                 zone: zone::in_turn(turn, &hotel.time_zone),
                 outcome: BookingOutcome::default(),
@@ -94,7 +97,10 @@ impl Revision<'_> {
         let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
         let stored =
             |id: &str| find(turn, turn.get(&BY_EXTERNAL_ID, &(*hotel, booking_key(&booking.channel, id)))?);
-        let known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (stored(&id), id)).collect();
+        let mut known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (stored(&id), id)).collect();
+        if !self.recognise(turn, &mut known) {
+            return;
+        }
         let existing = || known.iter().filter_map(|(found, _)| found.as_ref());
         if let Some(other) = existing().filter_map(owner).find(|owner| !origin.may_revise(owner)) {
             self.outcome.owner = Some(other.clone());
@@ -114,11 +120,23 @@ impl Revision<'_> {
                 return;
             }
         }
-        let Some(mut parts) = self.parts(first.is_some()) else { return };
+        if booking.has_ended() && first.is_none() && self.request.decisions.was_only_requested {
+            return;
+        }
+        // The amounts of a request do not matter yet.
+        if !booking.doubts.is_empty() && !booking.is_request() {
+            self.report(Problem::NotUnderstood);
+            if booking.has_ended() {
+                return;
+            }
+        }
         let bases = known
             .iter()
             .map(|(found, _)| found.as_ref().map(|found| base::of(found).stays).unwrap_or_default());
-        conversion::keep_places(&mut parts, bases.collect());
+        let Some(parts) = self.parts(first.is_some(), bases.collect()) else { return };
+        if booking.status == ChannelStatus::Requested {
+            return self.hold(parts, &existing().collect::<Vec<_>>());
+        }
         for ((found, id), part) in known.into_iter().zip(parts) {
             let result = match found.or_else(|| self.unnumbered(turn, &part)) {
                 Some(found) => self.revise(turn, found, id, part),
@@ -133,12 +151,17 @@ impl Revision<'_> {
     /// The provisional stay that staff created from this booking's closure.
     fn unnumbered(&self, turn: &Turn<'_, Reservations>, part: &Part) -> Option<Reservation> {
         let (booking, [wanted]) = (&self.request.booking, &part.stays[..]) else { return None };
-        if booking.is_cancelled || !wanted.is_mapped {
+        if booking.is_cancelled() || !wanted.is_mapped {
             return None;
         }
         let PortalStay { room_type, dates, .. } = wanted.stay;
         Arrived { channel: &booking.channel, name: &booking.guest.name, room_type, dates }
             .find(self.recorder.hotel, |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?))
+    }
+
+    /// Whether a fee can be that of a room which no message has listed. The connection states fees only for rooms that were given up.
+    fn may_have_unseen_rooms(&self) -> bool {
+        self.request.origin == Origin::Connection
     }
 
     fn report(&mut self, problem: Problem) {
@@ -166,10 +189,14 @@ impl Revision<'_> {
         }
         let name = booking.channel.clone();
         let commission = part.commission.unwrap_or(0);
-        let stated = (if booking.is_cancelled { 0 } else { part.price() }, part.collected);
+        let stated = (if booking.is_cancelled() { 0 } else { part.price() }, part.collected);
         let external = ExternalReservation {
             source: Source::Channel { name, id, revision: booking.revision, commission },
-            status: if booking.is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },
+            status: if booking.is_cancelled() {
+                ExternalStatus::Cancelled
+            } else {
+                ExternalStatus::Confirmed
+            },
             guest,
             country: booking.country.clone(),
             stays: part
@@ -181,20 +208,27 @@ impl Revision<'_> {
             details: ExternalDetails { requests: booking.requests.clone(), ..ExternalDetails::default() },
         };
         let mut reservation = self.recorder.create(turn, &external, &Priced { quote, charges: Vec::new() });
-        let stays = reservation.stays.iter().zip(part.stays).filter(|_| !booking.is_cancelled);
+        let card_from = booking.card.chargeable_from;
+        let stays = reservation.stays.iter().zip(part.stays).filter(|_| !booking.is_cancelled());
         let mut record = PortalRecord {
             owner: self.outcome.owner.clone(),
             texts: base::texts(&reservation).into(),
             stays: stays.map(|(own, wanted)| PortalStay { number: own.number, ..wanted.stay }).collect(),
             payment: booking.payment,
-            money: PortalMoney { commission, ..PortalMoney::default() },
+            money: PortalMoney { commission, card: part.card, card_from, ..PortalMoney::default() },
             tourist_tax: booking.tourist_tax,
-            cancellation_fee: part.fee.filter(|_| booking.is_cancelled),
+            included: part.included,
+            cancellation_fee: part.fee.filter(|fee| booking.is_cancelled() || *fee > 0),
             ..PortalRecord::default()
         };
         let fee = record.cancellation_fee.unwrap_or(0);
-        money::keep_fee(self.recorder.posting, &mut reservation, FeeKind::Cancellation, fee);
+        if booking.is_cancelled() {
+            money::keep_fee(self.recorder.posting, &mut reservation, FeeKind::Cancellation, fee);
+        } else if self.may_have_unseen_rooms() {
+            money::set_fee(self.recorder.posting, &mut reservation, fee);
+        }
         money::state_collected(&reservation, &mut record, stated, true);
+        money::state_paid(self.recorder.posting, &mut reservation, &mut record, part.paid);
         reservation.origin.portal = Some(Box::new(record));
         self.save(turn, reservation, 0);
         Ok(())

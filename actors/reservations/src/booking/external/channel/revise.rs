@@ -1,6 +1,6 @@
 //! Applies a portal's revision to an existing reservation.
 
-use contracts::channels::ChannelPayment;
+use contracts::channels::{ChannelPayment, ChannelStatus};
 use contracts::reservations::{
     CancelledBy, FeeKind, InvalidField, PortalRecord, Quote, Reservation, Source, State, Status, Stay,
     StayChange, StayState, TimelineEvent,
@@ -33,15 +33,26 @@ impl Revision<'_> {
             self.outcome.is_too_late = true;
             return Ok(());
         }
-        if folio::is_full(&reservation) && !message.is_cancelled {
+        if folio::is_full(&reservation) && !message.is_cancelled() {
             return Err(InvalidField::FolioFull);
+        }
+        if reservation.is_entered_by_hand() {
+            let wanted: Vec<_> = part.stays.iter().map(|one| &one.stay).collect();
+            base::adopt(&mut reservation, &message.channel, &wanted);
         }
         let before = reservation.clone();
         let mut record = base::of(&before);
         let was_cancelled = before.status() == Status::Cancelled || record.stays.is_empty();
         let stated = (part.price(), part.collected);
-        let has_price = part.stays.iter().all(|wanted| wanted.price != Price::Unknown);
-        let mut plan = self.plan(&reservation, &record, part.stays)?;
+        let is_confirmed = message.status == ChannelStatus::Confirmed;
+        let is_no_show = message.status == ChannelStatus::NoShow;
+        let is_understood = message.doubts.is_empty();
+        let has_price = is_understood && part.stays.iter().all(|wanted| wanted.price != Price::Unknown);
+        let mut plan = if is_no_show {
+            Plan { base: record.stays.clone(), ..Plan::default() }
+        } else {
+            self.plan(&reservation, &record, part.stays)?
+        };
         let changes_rooms = !(plan.quotes.is_empty() && plan.cancelled.is_empty());
         let quote = if changes_rooms { self.quote(&mut reservation, &mut plan)? } else { None };
         // No writes above this line, no errors below it.
@@ -59,36 +70,53 @@ impl Revision<'_> {
         }
         reservation.origin.source = Source::Channel { name, id, revision: message.revision, commission };
         let key = external::key(reservation.hotel, &reservation.origin.source);
-        if !turn.has(&BY_EXTERNAL_ID, &key) {
+        let was_typed = before.is_entered_by_hand() && !before.origin.source.is_provisional();
+        let typed = before.origin.source.external_id().filter(|_| was_typed).map(|(_, number)| number);
+        let has_typed_reference = was_typed && before.booker.reference.as_deref() == typed;
+        if has_typed_reference || !turn.has(&BY_EXTERNAL_ID, &key) {
             reservation.booker.reference =
                 reservation.origin.source.external_id().map(|(_, number)| number.to_owned());
         }
         // A provisional id must stay in the index, because the search for such ids stops at the first gap.
-        if key != external::key(before.hotel, &before.origin.source) {
+        // A mistyped number must not, because it may be that of another booking.
+        if !was_typed && key != external::key(before.hotel, &before.origin.source) {
             record.former_sources.push(before.origin.source.clone());
         }
         record.owner.clone_from(&self.outcome.owner);
         record.stays = std::mem::take(&mut plan.base);
-        if !message.is_cancelled {
+        if is_confirmed {
             self.merge_texts(&mut reservation, &mut record);
             record.tourist_tax = message.tourist_tax;
         }
         // A cancellation that is waiting for staff or comes too late changes no amounts.
-        let is_cancelled = message.is_cancelled && record.stays.is_empty();
+        let is_cancelled = message.is_cancelled() && record.stays.is_empty();
         // A cancellation without a fee gives no information about the money that the portal has collected.
         let keeps_money = part.fee.is_none() && record.payment == ChannelPayment::AtChannel;
-        if (is_cancelled && !keeps_money) || !message.is_cancelled {
-            record.payment = message.payment;
+        if (is_cancelled && !keeps_money) || (is_confirmed && is_understood) {
+            (record.payment, record.included) = (message.payment, part.included);
+            (record.money.card, record.money.card_from) = (part.card, message.card.chargeable_from);
         }
         let stated_before = record.cancellation_fee;
-        if was_cancelled && !message.is_cancelled && quote.is_some() {
+        if was_cancelled && is_confirmed && quote.is_some() {
             money::take_back_cancellation(posting, &mut reservation);
             (record.cancellation_fee, record.money.lacks_fee) = (None, false);
         }
         if changes_rooms {
             self.change_rooms(turn, &mut reservation, &mut record, quote, &plan.cancelled, part.fee);
         }
-        if is_cancelled || (!message.is_cancelled && has_dropped_rooms(&reservation, &record)) {
+        // A repeat does not record a no-show again that the desk has undone.
+        let is_repeat = before.origin.source == reservation.origin.source;
+        if is_no_show && !(is_repeat && before.has_event(TimelineEvent::NoShowUndone)) {
+            plan.is_too_late = !self.no_show(turn, &mut reservation, &mut record);
+        }
+        let has_missed = reservation.stays.iter().any(is_missed);
+        if has_missed && is_confirmed && record.is_no_show {
+            // The portal has taken its no-show back, and the rooms are on sale again. This makes it a task.
+            (plan.is_too_late, record.money.lacks_fee) = (true, true);
+        }
+        record.is_no_show = is_no_show;
+        let is_no_show = is_no_show && has_missed;
+        if is_cancelled || is_no_show || (is_confirmed && has_dropped_rooms(&reservation, &record)) {
             // A repeated fee does not overwrite a correction by the front desk.
             if let Some(fee) = part.fee.filter(|_| part.fee != record.cancellation_fee) {
                 if reservation.given_up_portal_stays().next().is_some() {
@@ -98,16 +126,18 @@ impl Revision<'_> {
                     plan.is_too_late |= fee != 0;
                 }
             }
-        } else if !message.is_cancelled
-            && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
-        {
-            (record.cancellation_fee, record.money.lacks_fee) = (None, false);
+        } else if is_confirmed && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn) {
+            self.follow_unseen_fee(&mut reservation, &mut record, part.fee, plan.is_too_late);
         }
         // The portal collects what it states, even if the change of its rooms comes too late or waits for staff.
-        if is_cancelled || (!message.is_cancelled && has_price) {
-            let has_new_fee = record.cancellation_fee != stated_before;
+        let has_new_fee = record.cancellation_fee != stated_before;
+        let collected_fee = part.fee.filter(|_| record.payment == ChannelPayment::AtChannel);
+        if is_cancelled || (is_confirmed && has_price) {
             money::state_collected(&reservation, &mut record, stated, has_new_fee);
+        } else if let Some(collected) = part.collected.or(collected_fee).filter(|_| is_no_show) {
+            money::state_collected(&reservation, &mut record, (0, Some(collected)), has_new_fee);
         }
+        money::state_paid(posting, &mut reservation, &mut record, part.paid);
         let stays = record.stays.iter().map(|stay| stay.number).collect::<Vec<_>>();
         reservation.origin.portal = Some(Box::new(record));
         posting.follow_portal(&mut reservation);
@@ -119,8 +149,7 @@ impl Revision<'_> {
             stay.into_iter().for_each(|stay| stay.guest_name = Some(name.clone()));
         }
         self.outcome.is_too_late |= plan.is_too_late;
-        let is_noted = before.origin.source == reservation.origin.source
-            && before.has_event(TimelineEvent::RevisionNotApplied);
+        let is_noted = is_repeat && before.has_event(TimelineEvent::RevisionNotApplied);
         if plan.is_too_late && (changes_rooms || !is_noted) {
             booking::record(&mut reservation, posting.now, TimelineEvent::RevisionNotApplied);
         } else if !(plan.is_too_late || changes_rooms || before.status() == Status::Cancelled)
@@ -132,6 +161,29 @@ impl Revision<'_> {
             self.save(turn, reservation, before.timeline.len());
         }
         Ok(())
+    }
+
+    /// Takes the fee of a message that has dropped none of the reservation's rooms.
+    fn follow_unseen_fee(
+        &self,
+        reservation: &mut Reservation,
+        record: &mut PortalRecord,
+        fee: Option<i64>,
+        is_too_late: bool,
+    ) {
+        let fee = fee.filter(|fee| *fee > 0);
+        record.money.lacks_fee = false;
+        if !self.may_have_unseen_rooms() || reservation.given_up_portal_stays().next().is_some() {
+            record.cancellation_fee = record.cancellation_fee.filter(|known| Some(*known) == fee);
+            return;
+        }
+        // A room whose cancellation waits for staff or comes too late is still charged.
+        let rooms = reservation.stays.iter().filter(|stay| stay.is_external).count();
+        let is_applied = !is_too_late && self.outcome.problems.is_empty() && rooms == record.stays.len();
+        if is_applied && fee != record.cancellation_fee {
+            money::set_fee(self.recorder.posting, reservation, fee.unwrap_or(0));
+            record.cancellation_fee = fee;
+        }
     }
 
     /// The quote for the rooms that remain after the plan, or `None` if none remain. Also writes the numbers
@@ -169,7 +221,8 @@ impl Revision<'_> {
                 if !is_cancelled {
                     let quoted = quote.clone();
                     let today = self.recorder.posting.today;
-                    retax::keep_closed_nights(&mut quote, found, stay, self.recorder.hotel, today);
+                    let has_tax = plan.base[index].tourist_tax > 0;
+                    retax::keep_closed_nights(&mut quote, found, stay, self.recorder.hotel, today, has_tax);
                     retax::follow_prices(&mut plan.base[index], &quoted, &quote);
                 }
             } else {
@@ -182,8 +235,10 @@ impl Revision<'_> {
         parts.sort_by_key(|part| part.part_number);
         let mut quote = Quote::of_parts(parts)?;
         let hotel = self.recorder.hotel;
-        if !self.request.booking.is_cancelled {
-            let extras = remaining_extras(found, &quote);
+        if !self.request.booking.is_cancelled() {
+            let mut extras = remaining_extras(found, &quote);
+            // The portal's price includes the compulsory charges of a booking that the desk had made as its own.
+            extras.retain(|one| !(one.is_compulsory() && found.is_entered_by_hand()));
             return Ok(Some(quote.with_extras(extras)));
         }
         // Only rooms added by the front desk remain. Extras are adjusted as when the front desk cancels a
@@ -215,7 +270,7 @@ impl Revision<'_> {
         let has_fewer_rooms = quote.as_ref().is_none_or(|left| {
             left.stays(&reservation.stays, reservation.last_stay_number()).len() < reservation.stays.len()
         });
-        if !cancelled.is_empty() && (self.request.booking.is_cancelled || has_fewer_rooms) {
+        if !cancelled.is_empty() && (self.request.booking.is_cancelled() || has_fewer_rooms) {
             let parts = cancelled.iter().filter_map(|stay| reservation.part(stay.part_number));
             let by_policy: i64 = parts.map(|part| reservation.fee_quote_of(part).penalty_at(now)).sum();
             record.money.lacks_fee = stated_fee.is_none() && (record.money.lacks_fee || by_policy > 0);
@@ -257,6 +312,10 @@ impl Revision<'_> {
         }
         room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
     }
+}
+
+fn is_missed(stay: &Stay) -> bool {
+    stay.is_external && matches!(stay.state, StayState::NoShow { .. })
 }
 
 /// Whether the portal has cancelled some rooms of a reservation that is still active.

@@ -10,7 +10,7 @@ use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Reservations, clock};
 
 /// Records that the caller has set `total` in place of `list_total`.
-pub(in crate::booking) fn sign(
+pub(super) fn sign(
     turn: &Turn<'_, Reservations>,
     reservation: &mut Reservation,
     list_total: i64,
@@ -41,7 +41,7 @@ pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<
 
 /// Sets the quote's night to a price of 0, and returns the day-use charge, which includes the compulsory
 /// charges. There is no overnight stay, so no tourist tax is due.
-pub(in crate::booking) fn of_day_use(
+pub(super) fn of_day_use(
     quote: &mut Quote,
     price: i64,
     hotel: &Hotel,
@@ -62,7 +62,7 @@ pub(in crate::booking) fn of_day_use(
 /// proportion to `weights`, or equally if there are none. Per-person taxes are unchanged.
 ///
 /// For example, a total of 226 with a tourist tax of 6 and 10% VAT added on top gives two nights at 100 each.
-pub(in crate::booking) fn set_total(
+pub(super) fn set_total(
     quote: &mut Quote,
     total: i64,
     weights: &[i64],
@@ -95,7 +95,7 @@ pub(in crate::booking) fn set_total(
 
 /// The prices of some nights of a quote, in proportion to their weights, that add up to `total` with the percentage taxes. `None` if
 /// there are no such prices.
-pub(in crate::booking) fn of_total(
+pub(super) fn of_total(
     quote: &Quote,
     (nights, weights): (&[Date], &[i64]),
     total: i64,

@@ -1,0 +1,249 @@
+//! Finds the imported reservation and the portal's booking that are one booking under two identities. Either can come first.
+//!
+//! A file from the channel manager lists Booking.com's 4001234567 under the id of its row there, 70000001. The connection states both
+//! numbers, so that pair is certain. A file from other software lists it as R-17. Only the name, the dates, the rooms and the price can
+//! then show the pair, and staff decides unless all of them agree: a wrong guess would merge two bookings and lose one.
+//!
+//! A booking that staff has entered by hand may have a wrong number, so the connection asks about it too.
+
+use std::collections::BTreeSet;
+
+use contracts::channels::{ChannelBooking, booking_key, plain_number};
+use contracts::reservations::{
+    ExternalReservation, ExternalStatus, IMPORTED_NAME, Reservation, Source, Status,
+};
+use domain::search_words::sort_key;
+use domain::text::is_space;
+use domain::{Date, HotelId, ReservationId, RoomTypeId};
+use group::{Turn, View};
+use protocol::codec;
+
+use crate::Reservations;
+use crate::indexes::BY_LIKENESS;
+use crate::state::RESERVATIONS;
+
+/// The most reservations that are compared for one number or one day of arrival.
+const CANDIDATES_MAX: usize = 500;
+/// Shorter numbers can be equal by chance.
+const NUMBER_BYTES_MIN: usize = 4;
+
+/// The evidence that two records are one booking, the strongest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Likeness {
+    /// They share a number, and a night or a name.
+    Number,
+    /// The name, the rooms, the dates and the price are equal, and the sources do not contradict each other.
+    Details,
+    Doubtful,
+}
+
+/// The values by which an import and a portal's booking are compared.
+pub(crate) struct Profile<'a> {
+    is_import: bool,
+    is_entered_by_hand: bool,
+    /// Empty if it is unknown.
+    source: &'a str,
+    /// Its own, and then those of its rooms at a channel manager.
+    numbers: Vec<String>,
+    name: &'a str,
+    /// The arrival, the departure and the type of each room.
+    stays: Vec<(Date, Date, Option<RoomTypeId>)>,
+    total: i64,
+    is_cancelled: bool,
+}
+
+impl<'a> Profile<'a> {
+    /// `None` unless it is an import, or has a portal's number.
+    pub(crate) fn of_reservation(found: &'a Reservation) -> Option<Self> {
+        let own = &found.origin.source;
+        let (source, id) = own.external_id()?;
+        if own.is_provisional() || found.booker.erased_at.is_some() {
+            return None;
+        }
+        let rooms = found.origin.portal.iter().flat_map(|record| &record.stays);
+        let stays = found.stays.iter();
+        Some(Self {
+            is_import: matches!(own, Source::Import { .. }),
+            is_entered_by_hand: found.is_entered_by_hand(),
+            source,
+            numbers: numbers(id, rooms.filter_map(|room| room.key.as_deref())),
+            name: &found.booker.guest.name,
+            stays: stays
+                .map(|own| (own.check_in(), own.check_out(), Some(own.last_night().room_type)))
+                .collect(),
+            total: found.booked_total(),
+            is_cancelled: found.status() == Status::Cancelled,
+        })
+    }
+
+    /// `None` unless it is an import.
+    pub(super) fn of_row(row: &'a ExternalReservation) -> Option<Self> {
+        let Source::Import { id, name } = &row.source else { return None };
+        let stays = row.stays.iter();
+        Some(Self {
+            is_import: true,
+            is_entered_by_hand: false,
+            source: name.as_deref().unwrap_or_default(),
+            numbers: numbers(id, std::iter::empty()),
+            name: &row.guest.name,
+            stays: stays
+                .map(|one| (one.dates.check_in(), one.dates.check_out(), Some(one.room_type)))
+                .collect(),
+            total: row.stays.iter().map(|one| one.total).fold(0, i64::saturating_add),
+            is_cancelled: row.status == ExternalStatus::Cancelled,
+        })
+    }
+
+    pub(super) fn of_message(booking: &'a ChannelBooking) -> Self {
+        Self {
+            is_import: false,
+            is_entered_by_hand: false,
+            source: &booking.channel,
+            numbers: numbers(&booking.id, booking.stays.iter().filter_map(|one| one.key.as_deref())),
+            name: &booking.guest.name,
+            stays: booking.stays.iter().map(|one| (one.check_in, one.check_out, one.room_type)).collect(),
+            total: booking.stays.iter().map(|one| one.total.amount).fold(0, i64::saturating_add),
+            is_cancelled: booking.has_ended(),
+        }
+    }
+
+    /// Its keys in [`BY_LIKENESS`].
+    pub(crate) fn keys(&self) -> BTreeSet<u64> {
+        // Messages look among the imports' keys.
+        let for_messages = self.arrival_keys(true).filter(|_| self.is_entered_by_hand);
+        self.number_keys(self.is_import)
+            .chain(self.arrival_keys(self.is_import))
+            .chain(for_messages)
+            .collect()
+    }
+
+    /// The hotel's reservations of the other kind that may be this booking, the likeliest first.
+    pub(super) fn in_view(&self, view: &View<'_>, hotel: HotelId) -> Vec<(Likeness, Reservation)> {
+        let mut ids = BTreeSet::new();
+        for key in self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import)) {
+            ids.extend(
+                view.scan(&BY_LIKENESS, &(hotel, key)).take(CANDIDATES_MAX).map(|((_, _, id), ())| id),
+            );
+        }
+        self.ranked(ids.iter().filter_map(|id| view.get(&RESERVATIONS, id)))
+    }
+
+    /// [`Self::in_view`], in a turn.
+    pub(super) fn in_turn(
+        &self,
+        turn: &Turn<'_, Reservations>,
+        hotel: HotelId,
+    ) -> Vec<(Likeness, Reservation)> {
+        self.read(turn, hotel, self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import)))
+    }
+
+    /// The first with [`Likeness::Number`]. It reads no others, so that a large import stays fast.
+    pub(super) fn by_number(&self, turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Reservation> {
+        let (likeness, found) =
+            self.read(turn, hotel, self.number_keys(!self.is_import)).into_iter().next()?;
+        (likeness == Likeness::Number).then_some(found)
+    }
+
+    fn read(
+        &self,
+        turn: &Turn<'_, Reservations>,
+        hotel: HotelId,
+        keys: impl Iterator<Item = u64>,
+    ) -> Vec<(Likeness, Reservation)> {
+        let entries = keys.flat_map(|key| turn.scan(&BY_LIKENESS, &(hotel, key), CANDIDATES_MAX));
+        let ids: BTreeSet<ReservationId> = entries.map(|((_, _, id), ())| id).collect();
+        self.ranked(ids.iter().filter_map(|id| turn.get(&RESERVATIONS, id)))
+    }
+
+    fn ranked(&self, candidates: impl Iterator<Item = Reservation>) -> Vec<(Likeness, Reservation)> {
+        let judged = |found: Reservation| {
+            let other = Profile::of_reservation(&found)?;
+            let likeness = if self.is_import {
+                likeness(self, &other)
+            } else if other.is_entered_by_hand {
+                // Its number may be right, and that of the guest's second booking.
+                let is_same_portal = booking_key(other.source, "") == booking_key(self.source, "");
+                likeness(&other, self).filter(|_| is_same_portal).map(|_| Likeness::Doubtful)
+            } else {
+                likeness(&other, self)
+            };
+            Some((likeness?, found))
+        };
+        let mut all: Vec<_> = candidates.filter_map(judged).collect();
+        all.sort_by_key(|(likeness, found)| (*likeness, found.booked_total() != self.total));
+        all
+    }
+
+    fn number_keys(&self, is_import: bool) -> impl Iterator<Item = u64> {
+        self.numbers.iter().map(move |number| hash(is_import, b"number", number.as_bytes()))
+    }
+
+    fn arrival_keys(&self, is_import: bool) -> impl Iterator<Item = u64> {
+        self.stays.iter().map(move |(check_in, ..)| hash(is_import, b"arrival", &check_in.0.to_be_bytes()))
+    }
+
+    /// The words of its name without initials. A booking without a name is listed under its number.
+    fn words(&self) -> Vec<String> {
+        if self.name == IMPORTED_NAME || self.numbers.contains(&plain_number(self.name)) {
+            return Vec::new();
+        }
+        let words = self.name.split(|letter: char| is_space(letter) || letter.is_ascii_punctuation());
+        // Müller, Mueller and Muller are one name.
+        let folded =
+            |word: String| word.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace("aa", "a");
+        words.map(sort_key).filter(|word| word.len() > 1).map(folded).collect()
+    }
+}
+
+fn likeness(import: &Profile<'_>, portal: &Profile<'_>) -> Option<Likeness> {
+    let [ours, theirs] = [import.words(), portal.words()];
+    let is_named = !ours.is_empty() && !theirs.is_empty();
+    let is_within = |one: &[String], other: &[String]| one.iter().all(|word| other.contains(word));
+    let is_same_name = is_named && is_within(&ours, &theirs) && is_within(&theirs, &ours);
+    let is_similar_name =
+        ours.last() == theirs.last() || is_within(&ours, &theirs) || is_within(&theirs, &ours);
+    let pairs = || import.stays.iter().flat_map(|one| portal.stays.iter().map(move |other| (one, other)));
+    let number = &import.numbers[0];
+    if number.len() >= NUMBER_BYTES_MIN
+        && portal.numbers.contains(number)
+        && (is_same_name || pairs().any(|(one, other)| one.0 < other.1 && other.0 < one.1))
+    {
+        return Some(Likeness::Number);
+    }
+    // A guest who has cancelled often books again.
+    if import.is_cancelled && !portal.is_cancelled {
+        return None;
+    }
+    let [rooms, portal_rooms] = [&import.stays, &portal.stays].map(|stays| {
+        let mut sorted = stays.clone();
+        sorted.sort_unstable();
+        sorted
+    });
+    let is_same_source =
+        import.source.is_empty() || booking_key(import.source, "") == booking_key(portal.source, "");
+    // A number of the same length may be that of another booking at this portal.
+    let is_foreign_number = number.len() != portal.numbers[0].len();
+    let is_same_price = import.is_cancelled || (!portal.is_cancelled && import.total == portal.total);
+    if is_same_name && rooms == portal_rooms && is_same_price && is_same_source && is_foreign_number {
+        return Some(Likeness::Details);
+    }
+    let is_similar = pairs().any(|(one, other)| match is_named {
+        true if is_same_name => one.0 == other.0,
+        true => (one.0, one.1) == (other.0, other.1) && is_similar_name,
+        false => one == other,
+    });
+    is_similar.then_some(Likeness::Doubtful)
+}
+
+/// Without the suffixes of further parts and rooms, as in `4001/part-2`. The first is that of `id`.
+fn numbers<'a>(id: &'a str, keys: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let rooms = keys.map(|key| key.split_once('/').map_or(key, |(row, _)| row));
+    std::iter::once(id.split_once("/part-").map_or(id, |(number, _)| number))
+        .chain(rooms)
+        .map(plain_number)
+        .collect()
+}
+
+fn hash(is_import: bool, kind: &[u8], value: &[u8]) -> u64 {
+    codec::hash128(&[&[u8::from(is_import)], kind, value]) as u64
+}
