@@ -97,7 +97,7 @@ mod problems {
         LINE_REFERENCE_TAKEN = "line-reference-taken", "Another folio line has this reference", 409;
         /// Only lines that staff has posted can be reversed.
         NOT_REVERSIBLE = "not-reversible", "This folio line cannot be reversed", 409;
-        /// Only standing incidentals and fees that are on no invoice can be split.
+        /// Only standing nights, extras, incidentals and fees that are on no invoice can be split.
         NOT_SPLITTABLE = "not-splittable", "This folio line cannot be split", 409;
         /// The reservation was never confirmed, was cancelled elsewhere, or its stay is over.
         NOT_REINSTATABLE = "not-reinstatable", "This reservation cannot be reinstated", 409;
@@ -176,7 +176,7 @@ pub fn api(
             properties::price_list::Api(shared.clone()),
         ),
         (front_desk::check_in_out::Api(shared.clone()), front_desk::stay_lists::Api(shared.clone())),
-        front_desk::staff_bookings::Api(shared.clone()),
+        (front_desk::staff_bookings::Api(shared.clone()), front_desk::portal::Api(shared.clone())),
         (money::collection::Api(shared.clone()), front_desk::deadlines::Api(shared.clone())),
         (
             money::postings::Api(shared.clone()),

@@ -1,6 +1,7 @@
 //! A message of the inbox for portals' bookings.
 
-use contracts::channels::{self, Clash, GuestField, MessageStatus, Problem, StaySummary};
+use contracts::channels::{self, Clash, DoubtKind, GuestField, MessageStatus, Problem, StaySummary};
+use edge::ApiError;
 use poem_openapi::{Enum, Object};
 
 use crate::{Money, date};
@@ -31,8 +32,87 @@ pub struct ChannelMessage {
     reservation_id: Option<String>,
     /// The reasons for which it needs staff.
     problems: Vec<ChannelProblem>,
+    /// The values that were not understood, while the message is open.
+    doubts: Vec<ChannelDoubt>,
+    /// Its amounts as they were read.
+    amounts: ChannelAmounts,
     /// When it was received.
     created_at: edge::Instant,
+}
+
+/// A value of a portal's booking that was not understood.
+#[derive(Object)]
+struct ChannelDoubt {
+    /// An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
+    kind: ChannelDoubtKind,
+    /// The sender's name of the field.
+    channel_field: String,
+    /// The sender's value.
+    channel_text: String,
+}
+
+/// The kind of a value that was not understood.
+#[derive(Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "DoubtKind")]
+enum ChannelDoubtKind {
+    Status,
+    Item,
+    Figure,
+    Sum,
+}
+
+/// The amounts of a portal's booking.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct ChannelAmounts {
+    /// The price of all its rooms.
+    total: Option<Money>,
+    /// The tourist tax within that price.
+    included_tourist_tax: Option<Money>,
+    /// The amount that the portal collects.
+    collected: Option<Money>,
+    /// The amount that was paid to the property at the channel manager.
+    paid: Option<Money>,
+    /// The fee of a cancellation or a no-show.
+    cancellation_fee: Option<Money>,
+    /// The portal's commission.
+    commission: Option<Money>,
+}
+
+impl ChannelAmounts {
+    /// Converts the `amounts` of a request.
+    ///
+    /// # Errors
+    /// 400 when a currency does not exist.
+    pub fn into_contract(self) -> Result<channels::ChannelAmounts, ApiError> {
+        let read = |money: Option<Money>, name: &str| {
+            money.map(|money| money.into_contract(&format!("/amounts/{name}"))).transpose()
+        };
+        Ok(channels::ChannelAmounts {
+            total: read(self.total, "total")?,
+            tourist_tax: read(self.included_tourist_tax, "included_tourist_tax")?,
+            collected: read(self.collected, "collected")?,
+            paid: read(self.paid, "paid")?,
+            cancellation_fee: read(self.cancellation_fee, "cancellation_fee")?,
+            commission: read(self.commission, "commission")?,
+        })
+    }
+}
+
+impl From<channels::ChannelAmounts> for ChannelAmounts {
+    fn from(amounts: channels::ChannelAmounts) -> Self {
+        // A negative amount counts as 0.
+        let shown =
+            |money: Option<domain::Money>| money.map(|one| Money::new(one.amount.max(0), one.currency));
+        Self {
+            total: shown(amounts.total),
+            included_tourist_tax: shown(amounts.tourist_tax),
+            collected: shown(amounts.collected),
+            paid: shown(amounts.paid),
+            cancellation_fee: shown(amounts.cancellation_fee),
+            commission: shown(amounts.commission),
+        }
+    }
 }
 
 /// The progress of a message from a portal.
@@ -49,7 +129,8 @@ pub enum ChannelMessageStatus {
 #[derive(Default, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelProblem {
-    /// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+    /// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed. A
+    /// `requested` booking holds its rooms and is no sale yet. For `not_understood`, see `doubts`.
     kind: ChannelProblemKind,
     /// For `unmapped_room`: the sender's name or id of the room type.
     room_code: Option<String>,
@@ -63,6 +144,8 @@ struct ChannelProblem {
     desk_stay: Option<ClashingStay>,
     /// The portal's side, unless the portal has cancelled it.
     channel_stay: Option<ClashingStay>,
+    /// For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and price.
+    reservation_id: Option<String>,
 }
 
 /// The kind of a problem of a message.
@@ -72,6 +155,9 @@ enum ChannelProblemKind {
     UnmappedRoom,
     Currency,
     Clash,
+    ResemblesImport,
+    Requested,
+    NotUnderstood,
     #[default]
     Invalid,
 }
@@ -105,13 +191,20 @@ struct ClashingStay {
 impl From<channels::ChannelMessage> for ChannelMessage {
     fn from(message: channels::ChannelMessage) -> Self {
         let channels::ChannelMessage { id, received_at, status, booking, outcome, .. } = message;
+        let doubt = |doubt: &channels::Doubt| ChannelDoubt {
+            kind: doubt.kind.into(),
+            channel_field: doubt.field.clone(),
+            channel_text: doubt.value.clone(),
+        };
         Self {
+            cancelled: booking.is_cancelled(),
+            doubts: booking.doubts.iter().filter(|_| status.is_open()).map(doubt).collect(),
+            amounts: booking.amounts().into(),
             id: id.to_string(),
             status: status.into(),
             channel: booking.channel,
             external_id: booking.id,
             revision: booking.revision,
-            cancelled: booking.is_cancelled,
             guest_name: Some(booking.guest.name).filter(|name| status.is_open() && !name.is_empty()),
             check_in: booking.stays.iter().map(|stay| stay.check_in).min().map(date),
             check_out: booking.stays.iter().map(|stay| stay.check_out).max().map(date),
@@ -148,6 +241,13 @@ impl From<Problem> for ChannelProblem {
                 desk_stay: desk.map(stay),
                 channel_stay: portal.map(stay),
                 ..of(ChannelProblemKind::Clash)
+            },
+            Problem::Requested => of(ChannelProblemKind::Requested),
+            Problem::NotUnderstood => of(ChannelProblemKind::NotUnderstood),
+            Problem::Resembles { reservation, stay: imported } => Self {
+                reservation_id: Some(reservation.to_string()),
+                desk_stay: Some(stay(imported)),
+                ..of(ChannelProblemKind::ResemblesImport)
             },
             Problem::Stays | Problem::Invalid(_) => of(ChannelProblemKind::Invalid),
         }

@@ -349,6 +349,12 @@ impl Coded for InvalidField {
             Self::RecordOutOfOrder => Code::new("invalid-record-out-of-order"),
             Self::BooksInUse => Code::new("invalid-books-in-use"),
             Self::BooksOutOfDate => Code::new("invalid-books-out-of-date"),
+            Self::PortalNumberTaken { booking } => {
+                code!(locale, "invalid-portal-number-taken", number = booking.to_string())
+            }
+            Self::PortalTerms => Code::new("invalid-portal-terms"),
+            Self::SourceFixed => Code::new("invalid-source-fixed"),
+            Self::PortalRequired => Code::new("invalid-portal-required"),
             Self::RecordConflict => Code::new("invalid-record-conflict"),
             Self::InvoiceChanged => Code::new("invalid-invoice-changed"),
             Self::InvoiceOutOfOrder => Code::new("invalid-invoice-out-of-order"),

@@ -80,12 +80,12 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         });
     // The copy of a line that has moved, and the parts of one that was split, have the author of the first posting.
     let is_copy = |line: &FolioLine| line.reverses.is_none() && line.moved_from.or(line.split_from).is_some();
-    let lines = reservation.folio.lines.into_iter().filter(|line| !is_copy(line));
+    let lines = reservation.folio.lines.into_iter().filter(|line| !is_copy(line) && !line.is_taken_over());
     let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
         at: line.posted_at.into(),
         what: if line.is_moved_away() {
             "line_moved"
-        } else if line.is_split_away() {
+        } else if line.is_split_away() || (line.item.is_share() && line.reverses.is_none()) {
             "line_split"
         } else {
             "line_posted"

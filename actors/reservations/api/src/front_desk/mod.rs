@@ -7,6 +7,7 @@ pub(super) mod guests;
 mod history;
 pub(super) mod messages;
 pub(super) mod notes;
+pub(super) mod portal;
 pub(super) mod register;
 pub(super) mod staff_bookings;
 pub(super) mod stay_lists;

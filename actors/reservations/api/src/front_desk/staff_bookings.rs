@@ -15,6 +15,7 @@ use poem_openapi::{Enum, Object, OpenApi};
 
 use super::booking_list::{self, BookingDateType};
 use super::history::{HistoryEntry, entries};
+use super::portal::ReservationPortalCreate;
 use crate::reservation::operations::{line, prose};
 use crate::reservation::response::ReservationResponse;
 use crate::reservation::stays::StayCreate;
@@ -112,6 +113,10 @@ struct DeskReservationCreate {
     /// a payment or a deposit.
     #[oai(validator(max_length = 64))]
     company_id: Option<String>,
+    /// The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory charges and no
+    /// deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a block. It can
+    /// overbook the hotel: list its offers with `include_sold_out`.
+    portal: Option<ReservationPortalCreate>,
 }
 
 /// A change of a calendar that was made.
@@ -195,6 +200,7 @@ impl Api {
                 payment_terms: new.payment_terms,
                 deposit_due_on: new.deposit_due_on.map(api_types::contract_date),
                 option_until: new.option_until.map(api_types::contract_date),
+                portal: new.portal.map(|portal| portal.into_contract("/portal")).transpose()?,
             },
             details,
             guest_names,

@@ -36,10 +36,10 @@ struct WriteOffCreate {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct FolioLineSplit {
-    /// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    /// In minor units, with its taxes. It must be less than the line's `amount`.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     amount: i64,
-    /// The payer of this part; by default that of the line. The rest keeps its payer.
+    /// The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
     payer: Option<Payer>,
 }
 
@@ -58,7 +58,8 @@ struct RefundExplain {
 }
 
 /// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
-/// `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
+/// `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
+/// which the property has paid back.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case", remote = "ExternalAmount")]
 enum ExternalAmountKind {
@@ -68,6 +69,7 @@ enum ExternalAmountKind {
     PaidBefore,
     PaidBackInCash,
     PaidBackByTransfer,
+    Paid,
 }
 
 /// The right value of an amount from another system.
@@ -126,7 +128,9 @@ impl Api {
 
     /// Split a charge
     ///
-    /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+    /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
+    /// an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
+    /// discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
     /// and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
     /// the version of the reservation.
     #[oai(

@@ -67,6 +67,8 @@ impl Api {
         extras: Parameter<Option<String>>,
         /// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
         override_restrictions: Parameter<Option<bool>>,
+        /// For staff: also lists rooms that are sold out or restricted. They can only be booked with a `portal`, which has sold them already.
+        include_sold_out: Parameter<Option<bool>>,
         /// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
         #[oai(validator(max_length = 64))]
         block_id: Parameter<Option<String>>,
@@ -104,6 +106,7 @@ impl Api {
             promo_code: promo_code.0,
             extras,
             overrides_restrictions: override_restrictions.0.unwrap_or(false),
+            includes_sold_out: include_sold_out.0.unwrap_or(false),
             block: block_id.0.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
             company: company_id.0.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
             ..unnamed.with_party(guests, rooms.0, children)

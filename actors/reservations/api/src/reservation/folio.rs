@@ -53,6 +53,7 @@ pub enum FolioLineKind {
     PaidElsewhere,
     Chargeback,
     WriteOff,
+    Share,
 }
 
 /// A line of a folio.
@@ -63,7 +64,7 @@ pub struct FolioLine {
     pub number: u32,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
     /// former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
-    /// changes the balance, but no revenue or tax.
+    /// changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night or an extra to another payer.
     pub kind: FolioLineKind,
     /// The night that it is for, or else the hotel's business date when it was posted.
     pub date: edge::Date,
@@ -91,10 +92,10 @@ pub struct FolioLine {
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
-    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    /// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these parts.
     pub reduces: Option<Vec<FolioReduction>>,
     /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
-    /// of its first line.
+    /// of its first line. A share follows in the same way, and its positive line always has this number.
     pub replaces: Option<u32>,
     /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
     pub reason: Option<String>,
@@ -178,12 +179,14 @@ impl FolioLine {
             FolioItem::Fee { .. } => FolioLineKind::Fee,
             FolioItem::Discount | FolioItem::TaxWaiver => FolioLineKind::Discount,
             FolioItem::WriteOff { .. } => FolioLineKind::WriteOff,
+            FolioItem::Share { .. } => FolioLineKind::Share,
             FolioItem::Payment { .. } => FolioLineKind::Payment,
             FolioItem::Refund { .. } => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
-            FolioItem::PaidElsewhere | FolioItem::PaidBack { .. } | FolioItem::Collected => {
-                FolioLineKind::PaidElsewhere
-            }
+            FolioItem::PaidElsewhere
+            | FolioItem::PaidAtChannel
+            | FolioItem::PaidBack { .. }
+            | FolioItem::Collected => FolioLineKind::PaidElsewhere,
             FolioItem::Chargeback { .. } => FolioLineKind::Chargeback,
         };
         let share =

@@ -4,7 +4,7 @@ use api_types::channel_message::ChannelMessage;
 use api_types::{Money, scope};
 use contracts::channels::{
     self, AwaitBooking, CHANNEL_NIGHTS_MAX, ChannelBooking, ChannelPayment, DeliverBooking, Delivery,
-    MessageStatus,
+    IncludedCharge, MessageStatus, TOURIST_TAX_NAME, VirtualCard,
 };
 use contracts::reservations::{GetChannelReservation, Guest, Refusal, Reservation};
 use domain::Date;
@@ -23,11 +23,13 @@ use crate::{Shared, Tag, expected_version, problem};
 pub(crate) struct Api(pub Shared);
 
 /// The status of a reservation at its portal.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "channels::ChannelStatus")]
 enum ChannelStatus {
     Confirmed,
     Cancelled,
+    Requested,
+    NoShow,
 }
 
 /// Who collects the tourist tax of a portal's reservation.
@@ -46,7 +48,7 @@ struct ChannelReservation {
     /// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
     #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
     revision: u64,
-    /// Its status there.
+    /// Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
     status: ChannelStatus,
     /// The guest. No mail is sent.
     guest: ChannelGuest,
@@ -64,12 +66,20 @@ struct ChannelReservation {
     /// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
     #[oai(default)]
     virtual_card: bool,
+    /// The amount on that card, if it is not the total.
+    virtual_card_total: Option<Money>,
+    /// The first day on which that card can be charged. By default, the day of arrival.
+    virtual_card_from: Option<edge::Date>,
+    /// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+    paid: Option<Money>,
+    /// The tourist tax within the totals. It replaces the property's own.
+    included_tourist_tax: Option<Money>,
     /// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
     /// and the totals do not contain it. By default it is as in the property's own prices.
     tourist_tax: Option<ChannelTouristTax>,
     /// The portal's commission. It is credited to the portal's account.
     commission: Option<Money>,
-    /// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+    /// The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and staff gets a task if the
     /// rate plan's policy has one.
     cancellation_fee: Option<Money>,
 }
@@ -130,21 +140,31 @@ impl ChannelReservation {
         let stays = self.stays.into_iter().enumerate().map(|(nth, stay)| stay.into_contract(nth, start));
         let ChannelGuest { name, email, phone, country, .. } = self.guest;
         let collects_all = self.paid_at_channel && self.collected.is_none();
+        let read = |money: Option<Money>, at: &str| money.map(|money| money.into_contract(at)).transpose();
+        let tax = |amount| IncludedCharge { is_tourist_tax: true, name: TOURIST_TAX_NAME.to_owned(), amount };
         let booking = ChannelBooking {
             channel,
             id,
             revision: self.revision,
-            is_cancelled: self.status == ChannelStatus::Cancelled,
+            status: self.status.into(),
             guest: Guest { name: name.unwrap_or_default(), email, phone },
             country,
             requests: self.requests,
             stays: stays.collect::<Result<_, _>>()?,
-            cancellation_fee: self
-                .cancellation_fee
-                .map(|fee| fee.into_contract("/cancellation_fee"))
-                .transpose()?,
-            commission: self.commission.map(|money| money.into_contract("/commission")).transpose()?,
-            collected: self.collected.map(|money| money.into_contract("/collected")).transpose()?,
+            cancellation_fee: read(self.cancellation_fee, "/cancellation_fee")?,
+            commission: read(self.commission, "/commission")?,
+            collected: read(self.collected, "/collected")?,
+            paid: read(self.paid, "/paid")?,
+            included: read(self.included_tourist_tax, "/included_tourist_tax")?
+                .map(tax)
+                .into_iter()
+                .collect(),
+            card: VirtualCard {
+                amount: read(self.virtual_card_total, "/virtual_card_total")?,
+                chargeable_from: self.virtual_card_from.map(api_types::contract_date),
+            },
+            doubts: Vec::new(),
+            is_history: false,
             payment: match (self.virtual_card, collects_all) {
                 (true, _) => ChannelPayment::VirtualCard,
                 (false, true) => ChannelPayment::AtChannel,
@@ -241,7 +261,7 @@ impl Api {
     /// cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
     ///
     /// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
-    /// another currency, or a change that clashes with the desk's. Its known rooms are taken meanwhile.
+    /// another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
     ///
     /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
     /// and `If-Match` takes its `ETag`.

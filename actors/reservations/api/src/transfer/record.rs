@@ -27,6 +27,8 @@ pub(crate) struct ReservationRecord {
     revision: Option<u64>,
     /// The portal's commission.
     commission: Option<Money>,
+    /// Present for a portal's booking.
+    portal: Option<RecordPortal>,
     /// Neither `held` nor `expired`.
     status: ReservationStatus,
     /// When it was made.
@@ -62,6 +64,17 @@ pub(crate) struct ReservationRecord {
     notes: Vec<RecordNote>,
     /// The guest's review, unless it was rejected.
     review: Option<RecordReview>,
+}
+
+/// The money of a booking in an export that is not yet settled with its portal.
+#[derive(Clone, Object)]
+struct RecordPortal {
+    /// The part of the payments that the portal has collected and still owes.
+    collected: Money,
+    /// The commission that the hotel still owes.
+    commission: Money,
+    /// Whether the portal's virtual card is still to be charged.
+    has_virtual_card: bool,
 }
 
 /// A booked extra in an export.

@@ -39,6 +39,19 @@ struct ReservationImport {
     date_order: Option<DateOrder>,
     /// The sign before the decimals, which decides the meaning of `1,200`.
     decimal_mark: Option<DecimalMark>,
+    /// The meaning of rows with the same number, dates and room type.
+    repeated_rows: Option<RepeatedRows>,
+}
+
+/// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
+/// and payments, `payments` adds only their payments, and `copies` adds nothing.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "import::RepeatedRows")]
+enum RepeatedRows {
+    Rooms,
+    Instalments,
+    Payments,
+    Copies,
 }
 
 /// The order of day, month and year.
@@ -70,6 +83,10 @@ struct ReservationImportResult {
     errors: Vec<ReservationImportError>,
     /// The columns, values and notations that were recognised, and the rows and values that were left out.
     guesses: Vec<ReservationImportGuess>,
+    /// The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+    warnings: Vec<ReservationImportGuess>,
+    /// The headings of the columns that are not imported. `columns` can give them a meaning.
+    unread_columns: Vec<String>,
     /// The lines whose stays have overbooked a night.
     overbooked_lines: Vec<u64>,
 }
@@ -132,6 +149,7 @@ impl ReservationImport {
                 DateOrder::Mdy => spreadsheets::DateOrder::MonthFirst,
             }),
             decimal_mark: self.decimal_mark.map(Into::into),
+            repeated_rows: self.repeated_rows.map(Into::into),
         };
         Ok((table, choices))
     }
@@ -144,7 +162,8 @@ impl Api {
     /// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
     /// `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
     /// `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
-    /// they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+    /// they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`. Read `warnings` and `unread_columns`
+    /// of a dry run first.
     ///
     /// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
     /// needs `reservations:read`.
@@ -178,9 +197,11 @@ impl Api {
             .read()
             .await
             .and_then(|(table, choices)| Ok((import::sheet(&table.text, locale)?, table.guess, choices)));
+        let mut unread_columns = Vec::new();
         let (guesses, summary) = match read {
             Ok((sheet, guess, choices)) => {
                 let layout = Layout::of(&sheet, &choices, locale);
+                unread_columns = layout.unread_columns();
                 let summary = import::run(&self.0.client, &unkeyed, &hotel, &layout, mode)
                     .await
                     .map_err(|failure| edge::api_error::<Refusal>(failure, problem))?;
@@ -189,12 +210,15 @@ impl Api {
             Err(error) => (Vec::new(), Summary { errors: vec![error], ..Summary::default() }),
         };
         let guesses = guesses.into_iter().map(|detail| (detail, Vec::new())).chain(summary.notes);
+        let sentence = |(detail, lines): (String, Vec<u64>)| ReservationImportGuess { detail, lines };
         let result = ReservationImportResult {
             imported: !dry_run.0 && summary.errors.is_empty(),
             created: summary.created,
             unchanged: summary.unchanged,
             errors: summary.errors.into_iter().map(Into::into).collect(),
-            guesses: guesses.map(|(detail, lines)| ReservationImportGuess { detail, lines }).collect(),
+            guesses: guesses.map(sentence).collect(),
+            warnings: summary.warnings.into_iter().map(sentence).collect(),
+            unread_columns,
             overbooked_lines: summary.overbooked,
         };
         if !result.imported {

@@ -12,7 +12,7 @@ use guest_texts::Locale;
 
 use super::{
     RecordCharge, RecordChargeKind, RecordExtra, RecordGuest, RecordInvoice, RecordNote, RecordPayment,
-    RecordReview, RecordStay, RecordTax, ReservationRecord,
+    RecordPortal, RecordReview, RecordStay, RecordTax, ReservationRecord,
 };
 
 impl ReservationRecord {
@@ -51,6 +51,7 @@ impl ReservationRecord {
             source: found.origin.source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
             commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
+            portal: portal(found),
             status: found.status().into(),
             created_at: found.created_at().into(),
             guest: RecordGuest {
@@ -76,6 +77,19 @@ impl ReservationRecord {
             notes: found.correspondence.notes.iter().map(note).collect(),
         }
     }
+}
+
+fn portal(found: &Reservation) -> Option<RecordPortal> {
+    let company = found.portal();
+    let open = found.open_booking_items().into_iter().find(|item| Some(item.company) == company);
+    let (collected, commission) = open.map_or((0, 0), |item| (item.collected.max(0), item.commission.max(0)));
+    let has_virtual_card = found.due_from_virtual_card() > 0;
+    let money = |amount| Money::new(amount, found.currency);
+    (company.is_some() || has_virtual_card).then(|| RecordPortal {
+        collected: money(collected),
+        commission: money(commission),
+        has_virtual_card,
+    })
 }
 
 /// The price of a stay's nights: those that it keeps if it takes place, and otherwise those that were booked.
@@ -148,11 +162,13 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         FolioItem::Fee { kind: FeeKind::EarlyDeparture } => (RecordChargeKind::EarlyDepartureFee, 1),
         FolioItem::RoomNight { .. }
         | FolioItem::Tax { .. }
+        | FolioItem::Share { .. }
         | FolioItem::Payment { .. }
         | FolioItem::Refund { .. }
         | FolioItem::Chargeback { .. }
         | FolioItem::PaidBack { .. }
         | FolioItem::Collected
+        | FolioItem::PaidAtChannel
         | FolioItem::PaidElsewhere => return None,
     };
     let description = match &line.item {
@@ -186,7 +202,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
                 .and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
-        FolioItem::PaidElsewhere | FolioItem::Collected => PaymentKind::Elsewhere,
+        FolioItem::PaidElsewhere | FolioItem::PaidAtChannel | FolioItem::Collected => PaymentKind::Elsewhere,
         FolioItem::PaidBack { method } => PaymentKind::AtHotel(method),
         _ => return None,
     };
