@@ -37,6 +37,7 @@ pub fn offer(
         changed_room: None,
         block: None,
         overrides_restrictions: false,
+        includes_sold_out: false,
         company: None,
     };
     let mut offers = bench.call(caller, request)?.offers;

@@ -114,6 +114,7 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
         changed_room: None,
         block: None,
         overrides_restrictions: false,
+        includes_sold_out: false,
         company: None,
     };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;

@@ -69,7 +69,7 @@ pub fn revise(bench: &ReservationBench, one: ExternalReservation) -> BookingOutc
             channel,
             id,
             payment,
-            is_cancelled,
+            status: crate::common::portal::cancelled_if(is_cancelled),
             ..booking(revision, one.stays.iter().map(stay))
         },
     )

@@ -75,3 +75,26 @@ fn a_closure_is_a_task_on_its_first_day_until_it_is_a_stay() {
     feed.book((3, 4)).unwrap();
     assert_eq!([3, 5, 6, 9].map(nights_on), [0, 3, 0, 0]);
 }
+
+#[test]
+fn the_portal_owes_the_money_of_an_imported_row_whether_or_not_its_stay_is_here() {
+    for is_here in [false, true] {
+        let (bench, rooms) = with_rooms();
+        if is_here {
+            let feed = Portal::new(&bench, rooms[2], "Booking.com");
+            feed.lists(&[(24, 25)]);
+            feed.book((24, 25)).unwrap();
+        }
+        let mut row = row(22_200);
+        row.details.collected = 22_200;
+        let found = read(&bench, &clerk(), record(&bench, row).reservation).unwrap();
+        assert_eq!((found.paid(), found.folio.collected(), found.folio.paid_before()), (22_200, 22_200, 0));
+
+        // The portal's first message repeats the amount.
+        let mut message = portal::booking(1, [portal::room(stay((24, 25)), 22_200)]);
+        (message.id, message.stays[0].room_type) = ("I1".into(), Some(hotel().room_types[1].id));
+        message.payment = contracts::channels::ChannelPayment::AtChannel;
+        let revised = portal::applied(&bench, message);
+        assert_eq!((revised.id, revised.paid(), revised.portal()), (found.id, 22_200, found.portal()));
+    }
+}

@@ -242,6 +242,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         changed_room: None,
         block: None,
         overrides_restrictions: false,
+        includes_sold_out: false,
         company: None,
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;

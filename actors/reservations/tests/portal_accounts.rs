@@ -242,6 +242,9 @@ fn act(bench: &ReservationBench, of: &Reservation, revision: u64, (kind, length,
     let reservation = of.id;
     match kind {
         0 => drop(send(bench, prepaid(revision, length))),
+        1 if length == 4 => {
+            drop(send(bench, ChannelBooking { paid: Some(euros(amount)), ..prepaid(revision, 3) }));
+        }
         1 => {
             drop(send(bench, ChannelBooking { collected: Some(euros(amount)), ..prepaid(revision, length) }));
         }
@@ -260,7 +263,9 @@ fn act(bench: &ReservationBench, of: &Reservation, revision: u64, (kind, length,
             drop(bench.call(&clerk(), NoShow::all(reservation)));
         }
         8 => drop(post(bench, of, NewLine::discount(amount / 4 + 1, &[]))),
-        9 | 10 => drop(set(bench, of, ExternalAmount::ALL[amount as usize % 6], amount)),
+        9 | 10 => {
+            drop(set(bench, of, ExternalAmount::ALL[amount as usize % ExternalAmount::ALL.len()], amount));
+        }
         11 => drop(of.portal().map(|portal| settle(bench, portal, &[reservation], amount))),
         _ if of.totals().due > 0 => pay_all(bench, of),
         _ => {}

@@ -147,10 +147,11 @@ fn a_file_and_a_channel_have_the_same_booking() {
         (imported, Status::Cancelled, 5_000, 0)
     );
     applied(&bench, ChannelBooking { id: "4002".into(), ..booking(1, [room(nights(DAY, 2), 20_000)]) });
-    assert_eq!(
-        ["4001", "4002"].map(|id| import(id).outcome),
-        [RecordOutcome::Differs, RecordOutcome::Unchanged]
-    );
+    // One is cancelled here, and the other lacks the row's payment.
+    assert_eq!(["4001", "4002"].map(|id| import(id).outcome), [RecordOutcome::Differs; 2]);
+    let source = Source::Import { id: "4002".into(), name: Some("Booking.com".into()) };
+    let unpaid = external(source, ExternalStatus::Confirmed, nights(DAY, 2), 20_000, 0);
+    assert_eq!(record(&bench, unpaid).outcome, RecordOutcome::Unchanged);
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! The fees of a portal's cancelled rooms, and the money that the portal owes for them.
 
-use contracts::channels::{ChannelBooking, ChannelPayment, ChannelStay};
+use contracts::channels::{ChannelBooking, ChannelPayment, ChannelStay, Origin};
 use contracts::reservations::{
-    AuditTask, Cancel, CancelRoom, ExternalAmount, NewLine, PostLine, Refusal, Reservation, Status,
+    ApplyChannelBooking, AuditTask, Cancel, CancelRoom, ExternalAmount, NewLine, PostLine, Refusal,
+    Reservation, Status,
 };
 use domain::Money;
 
@@ -16,7 +17,7 @@ fn prepaid(revision: u64, totals: &[i64]) -> ChannelBooking {
     let one = |total: &i64| ChannelStay { rate_plan, ..room(nights("2026-12-24", 2), *total) };
     ChannelBooking {
         payment: ChannelPayment::AtChannel,
-        is_cancelled: totals.is_empty(),
+        status: cancelled_if(totals.is_empty()),
         ..booking(revision, totals.iter().map(one))
     }
 }
@@ -78,6 +79,20 @@ fn a_dropped_room_has_the_stated_fee() {
 }
 
 #[test]
+fn a_room_that_was_cancelled_before_the_connection_saw_its_group_has_its_fee() {
+    let bench = open();
+    for (message, expected) in [
+        (stating(9_000, prepaid(1, &[20_000])), [9_000, 29_000, 0]),
+        (stating(9_000, prepaid(2, &[20_000])), [9_000, 29_000, 0]),
+        (stating(4_000, prepaid(3, &[20_000])), [4_000, 24_000, 0]),
+        (prepaid(4, &[20_000, 18_000]), [0, 38_000, 0]),
+    ] {
+        let outcome = deliver(&bench, ApplyChannelBooking { origin: Origin::Connection, ..request(message) });
+        assert_eq!((money(&reservation(&bench, &outcome)), outcome.problems), (expected, vec![]));
+    }
+}
+
+#[test]
 fn a_room_that_comes_back_is_owed_once() {
     let bench = open();
     pay_all(&bench, &applied(&bench, at_hotel(prepaid(1, &[20_000, 18_000]))));
@@ -111,7 +126,7 @@ fn a_correction_refunds_nothing_and_needs_no_earlier_nights() {
     let found = correct(&bench, &applied(&bench, cancellation(2, None)), 5_000).unwrap();
     assert_eq!((money(&found), found.totals().refundable), ([5_000, 0, -15_000], 0));
 
-    let late = ChannelBooking { id: "4002".into(), is_cancelled: true, ..prepaid(1, &[20_000]) };
+    let late = ChannelBooking { id: "4002".into(), status: cancelled_if(true), ..prepaid(1, &[20_000]) };
     assert_eq!(money(&correct(&bench, &applied(&bench, late), 5_000).unwrap()), [5_000, 5_000, 0]);
 }
 

@@ -259,7 +259,7 @@ proptest! {
             work_at_desk(&bench, &found, step, length);
             refunds_ordered(&bench);
             let message = ChannelBooking {
-                is_cancelled: rooms.is_empty(),
+                status: cancelled_if(rooms.is_empty()),
                 stays: rooms.into_iter().map(|(length, total)| room(nights(DAY, length), total)).collect(),
                 payment: if is_paid { ChannelPayment::AtChannel } else { ChannelPayment::AtHotel },
                 ..cancellation(revision, has_fee.then_some(5_000))

@@ -25,7 +25,9 @@ use crate::rooms::clerk;
 
 /// The kinds of steps below this are postings that staff can take back.
 const POSTINGS: u8 = 7;
-const KINDS: u8 = 32;
+/// The kinds of steps from this on split a night.
+const SPLITS: u8 = 32;
+const KINDS: u8 = 37;
 const DAY_SECS: i64 = 86_400;
 const CASH_STEP: i64 = 5;
 
@@ -245,6 +247,15 @@ fn act(bench: &ReservationBench, of: &Reservation, Step { kind, amount, pick, pa
             bench.advance_secs(DAY_SECS);
             drop(bench.call(&clerk(), NoShow { stay: payer.stay(), ..NoShow::all(reservation) }));
         }
+        SPLITS.. => {
+            let nights: Vec<_> = of.folio.standing().filter(|(_, line)| line.item.is_room_night()).collect();
+            if let Some(&(line, night)) = nights.get(pick as usize % nights.len().max(1)) {
+                let amount = amount.min(night.amount - 1);
+                drop(
+                    bench.call(&clerk(), SplitLine { reservation, line, amount, payer: Some(payer), expect }),
+                );
+            }
+        }
         _ => act_for_portal(bench, of, amount, pick),
     }
     for (payment, total, _) in refunds_ordered(bench) {
@@ -304,6 +315,17 @@ proptest! {
                 found = now(&bench, &before);
                 prop_assert_eq!(figures(&bench, &found), expected);
             }
+            if kind >= SPLITS {
+                let sums = |of: &Reservation| (of.folio.sum(FolioItem::is_charge), of.folio.taxes(|_| true));
+                prop_assert_eq!(sums(&found), sums(&before));
+                let since = before.folio.lines.len();
+                if is_mistake && found.folio.lines.get(since).is_some_and(|line| line.item.is_share()) {
+                    reverse(&bench, &before, since as u32 + 1 + pick % 2).unwrap();
+                    found = now(&bench, &before);
+                    let charges = |of: &Reservation| payers.map(|payer| of.folio.sum_of(payer, FolioItem::is_charge));
+                    prop_assert_eq!(charges(&found), charges(&before));
+                }
+            }
             for (payer, totals) in found.totals_by_payer() {
                 prop_assert_eq!(totals.due - totals.credit, totals.balance, "{:?}", payer);
             }
@@ -313,15 +335,17 @@ proptest! {
                 let line = found.folio.line(number).unwrap();
                 line.taxes.iter().for_each(|tax| tax.share(rest, line.amount).add_to(&mut remaining, 1));
             }
-            // The rounding difference of a night takes no discount.
-            for (_, line) in found.folio.standing().filter(|(_, line)| line.item.is_of_night() && line.amount <= 0) {
+            // The rounding difference of a night takes no discount, and nor does a share.
+            let is_whole = |line: &FolioLine| line.is_taken_over() || (line.item.is_of_night() && line.amount <= 0);
+            for (_, line) in found.folio.standing().filter(|(_, line)| is_whole(line)) {
                 line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut remaining, 1));
             }
             let reductions = found.folio.standing().map(|(_, line)| line.reduces.len() as i64).sum::<i64>();
             found.folio.taxes(|_| true).into_iter().for_each(|tax| tax.add_to(&mut remaining, -1));
             prop_assert!(remaining.iter().all(|tax| tax.amount.abs() <= reductions), "{:?}", remaining);
             let tips: i64 = found.folio.lines.iter().filter(|line| line.liability.is_some()).map(|line| line.amount).sum();
-            prop_assert!(found.folio.sum(FolioItem::is_charge) - tips <= found.folio.remainders().values().sum::<i64>());
+            let shares: i64 = found.folio.lines.iter().filter(|line| line.is_taken_over()).map(|line| line.amount).sum();
+            prop_assert!(found.folio.sum(FolioItem::is_charge) - tips - shares <= found.folio.remainders().values().sum::<i64>());
         }
         let request = GetBalances { hotel: found.hotel, date: date(DAY).plus_days(30), ledger: None, after: None, limit: 1 };
         let accounts = bench.call(&clerk(), request).unwrap().accounts;

@@ -101,6 +101,7 @@ fn the_invitation_follows_the_stay() {
         changed_room: None,
         block: None,
         overrides_restrictions: false,
+        includes_sold_out: false,
         company: None,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;

@@ -47,11 +47,11 @@ fn the_parts_share_the_taxes_and_the_discount_and_no_report_changes() {
 }
 
 #[test]
-fn only_a_standing_incidental_or_fee_without_an_invoice_is_split() {
+fn only_a_standing_charge_without_an_invoice_is_split_and_no_tax() {
     let bench = open_inn();
     let booked = unpaid(&bench);
     let refused = |is_invoiced| Err(Refusal::NotSplittable { is_invoiced });
-    assert_eq!(split(&bench, &booked, 1, 400), refused(false));
+    assert_eq!(split(&bench, &booked, 2, 400), refused(false));
     assert_eq!(split(&bench, &booked, 99, 400), Err(Refusal::NoSuchLine));
     for amount in [0, 1_190] {
         let range = InvalidField::Amount { min: 1, max: 1_189, increment: 1 };

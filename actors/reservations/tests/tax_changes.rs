@@ -1,10 +1,11 @@
 //! New taxes reach the open nights and extras of existing reservations.
 
+use contracts::channels::{ChannelBooking, IncludedCharge};
 use contracts::reservations::{
     CheckIn, ExtraChoice, FolioItem, GetOffers, GetTaxProgress, NewLine, PostLine, PreviewTaxes, Refusal,
     Reservation, TaxProgress,
 };
-use domain::{Extra, ExtraId, ExtraUnit, Hotel, Percent, PricePart, TaxDue, TaxRule, TouristTax};
+use domain::{Extra, ExtraId, ExtraUnit, Hotel, Money, Percent, PricePart, TaxDue, TaxRule, TouristTax};
 use protocol::Principal;
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
@@ -117,15 +118,25 @@ fn a_total_that_is_kept_lowers_the_price() {
 
 #[test]
 fn closed_nights_keep_their_taxes_when_a_portal_extends_the_stay() {
-    let bench = open_with(inn(true));
-    let booked = portal::applied(&bench, portal::booking(1, [portal::room(nights(DAY, 2), 22_000)]));
-    bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&desk(), CheckIn::all(booked.id)).unwrap();
-    bench.set_now(at("2026-12-25T09:00:00Z"));
-    save(&bench, |hotel| hotel.taxes = vec![vat(25, true)]);
-    assert_eq!(percentages(&stored(&bench, &booked)), [(10, 1_000), (25, 2_200)]);
-    let longer = portal::applied(&bench, portal::booking(2, [portal::room(nights(DAY, 3), 36_000)]));
-    assert_eq!((longer.booked_total(), percentages(&longer)), (36_000, vec![(10, 1_000), (25, 5_000)]));
+    for tourist_tax in [0, 200] {
+        let message = |revision: u64, length: i32, price: i64| {
+            let amount = Money::new(tourist_tax * i64::from(length), hotel().currency);
+            ChannelBooking {
+                included: vec![IncludedCharge { is_tourist_tax: true, name: "Tax".into(), amount }],
+                ..portal::booking(revision, [portal::room(nights(DAY, length), price + amount.amount)])
+            }
+        };
+        let bench = open_with(inn(true));
+        let booked = portal::applied(&bench, message(1, 2, 22_000));
+        bench.set_now(at("2026-12-24T16:00:00Z"));
+        bench.call(&desk(), CheckIn::all(booked.id)).unwrap();
+        bench.set_now(at("2026-12-25T09:00:00Z"));
+        save(&bench, |hotel| hotel.taxes = vec![vat(25, true)]);
+        assert_eq!(percentages(&stored(&bench, &booked)), [(10, 1_000), (25, 2_200)]);
+        let longer = portal::applied(&bench, message(2, 3, 36_000));
+        assert_eq!(longer.booked_total(), 36_000 + 3 * tourist_tax);
+        assert_eq!(percentages(&longer), [(10, 1_000), (25, 5_000)]);
+    }
 }
 
 #[test]

@@ -210,6 +210,7 @@ pub fn offers_at(
                 changed_room: None,
                 block: None,
                 overrides_restrictions: false,
+                includes_sold_out: false,
                 company: None,
             },
         )?

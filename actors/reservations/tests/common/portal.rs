@@ -1,7 +1,7 @@
 //! Messages from portals, as the inbox sends them.
 
 use contracts::channels::{
-    BookingOutcome, ChannelBooking, ChannelStay, Channels, Command, Decisions, Origin,
+    BookingOutcome, ChannelBooking, ChannelStatus, ChannelStay, Channels, Command, Decisions, Origin,
 };
 use contracts::reservations::{ApplyChannelBooking, GetNightAudit, NightAudit, Reservation};
 use domain::{ChannelMessageId, Currency, Money, StayDates};
@@ -31,22 +31,19 @@ pub fn booking(revision: u64, stays: impl IntoIterator<Item = ChannelStay>) -> C
         channel: "booking.com".into(),
         id: "4001".into(),
         revision,
-        is_cancelled: false,
         guest: guest(),
-        country: None,
-        requests: None,
         stays: stays.into_iter().collect(),
-        cancellation_fee: None,
-        commission: None,
-        collected: None,
-        payment: Default::default(),
-        tourist_tax: Default::default(),
+        ..ChannelBooking::default()
     }
+}
+
+pub fn cancelled_if(is_cancelled: bool) -> ChannelStatus {
+    if is_cancelled { ChannelStatus::Cancelled } else { ChannelStatus::Confirmed }
 }
 
 pub fn cancellation(revision: u64, fee: Option<i64>) -> ChannelBooking {
     let cancellation_fee = fee.map(|fee| Money::new(fee, Currency::EUR));
-    ChannelBooking { is_cancelled: true, cancellation_fee, ..booking(revision, []) }
+    ChannelBooking { status: ChannelStatus::Cancelled, cancellation_fee, ..booking(revision, []) }
 }
 
 pub fn send(bench: &ReservationBench, booking: ChannelBooking) -> BookingOutcome {
@@ -65,7 +62,10 @@ pub fn request(booking: ChannelBooking) -> ApplyChannelBooking {
 }
 
 pub fn decide(bench: &ReservationBench, booking: ChannelBooking, decisions: Decisions) -> BookingOutcome {
-    let request = ApplyChannelBooking { decisions, ..request(booking) };
+    deliver(bench, ApplyChannelBooking { decisions, ..request(booking) })
+}
+
+pub fn deliver(bench: &ReservationBench, request: ApplyChannelBooking) -> BookingOutcome {
     bench.call(&Principal::service("channels"), request).unwrap();
     assert_eq!(bench.violations(), [] as [String; 0]);
     let outcome = |sent| if let Command::BookingApplied(event) = sent { Some(event.outcome) } else { None };
