@@ -1,24 +1,23 @@
 //! Bookings. Beds24 has one for each room of a portal's booking, all with the portal's number.
 
 use contracts::channels::{
-    BookingFilter, ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, FailureKind,
-    RemoteProperty,
+    BookingFilter, ChannelBooking, ChannelStatus, ChannelStay, Doubt, DoubtKind, FailureKind, RemoteProperty,
 };
 use contracts::reservations::Guest;
-use domain::{Currency, Date, Money};
+use domain::{Currency, Money};
 use serde_json::Value;
 
-use super::client::unreadable;
-use super::values::{Query, Scale, date, flags, id, integer, items, positive, text, time};
+use super::money::Figures;
+use super::texts::{child_ages, lower};
+use super::values::{Query, date, flags, id, integer, items, positive, text, time};
 use crate::sync::adapter::{Fault, Part};
 
 /// With all of them, no change takes a booking out of a list while its pages are read.
 const STATUSES: [&str; 6] = ["confirmed", "request", "new", "cancelled", "black", "inquiry"];
-/// Beds24 has only the number of children.
+/// The age of a child for whom the comments give none.
 const CHILD_AGE: u8 = 8;
-/// Subtypes of invoice items.
-const CHANNEL_COLLECT: i64 = 202;
-const VIRTUAL_CARD: i64 = 206;
+/// The beginning of the id that a row without one gets here.
+pub(super) const NO_ID: char = '?';
 
 pub(super) fn query(property: &RemoteProperty, filter: Option<BookingFilter>) -> Query {
     let mut query = flags(&["includeInvoiceItems", "includeInfoItems", "includeBookingGroup"]);
@@ -40,25 +39,28 @@ pub(super) fn read(property: &RemoteProperty, rows: &[Value]) -> Result<Vec<Part
     let currency = property
         .currency
         .ok_or_else(|| (FailureKind::Rejected, "the property has no currency".to_owned()))?;
-    rows.iter().map(|row| part(row, currency).ok_or_else(unreadable)).collect()
+    Ok(rows.iter().map(|row| part(row, currency)).collect())
 }
 
-fn part(row: &Value, currency: Currency) -> Option<Part> {
-    let own = id(&row["id"])?;
+fn part(row: &Value, currency: Currency) -> Part {
+    let room = id(&row["roomId"]).unwrap_or_default();
+    let own = id(&row["id"])
+        .unwrap_or_else(|| format!("{NO_ID}{room}-{}", text(&row["arrival"]).unwrap_or_default()));
     let portal = text(&row["channel"]).filter(|name| name != "direct" && name != "bookingpage");
-    let portal = portal.map(|name| if name == "booking" { "booking.com".to_owned() } else { name });
-    let identity = portal.zip(text(&row["apiReference"]));
-    // Staff can regroup bookings, so a group is no identity: each booking without a portal's number stands alone.
+    let name = portal.as_deref().map(|name| if name == "booking" { "booking.com" } else { name });
+    let identity = name.map(str::to_owned).zip(text(&row["apiReference"]));
     let group = items(&row["bookingGroup"]["ids"]).iter().chain([&row["masterId"]]);
-    let siblings = group.filter(|_| identity.is_some()).filter_map(id).collect();
+    let group: Vec<_> = group.filter_map(id).collect();
+    // Staff can regroup bookings, so a group is no identity: each booking without a portal's number stands alone.
+    let siblings = if identity.is_some() { group } else { Vec::new() };
     let (channel, number) = identity.unwrap_or_else(|| ("beds24".to_owned(), own.clone()));
-    let is_sale = row["status"] != "black" && row["status"] != "inquiry";
+    let is_sale = !["black", "inquiry"].contains(&lower(&row["status"]).as_str());
+    let figures = Figures::of(row, portal.as_deref(), siblings.iter().all(|id| *id == own), currency);
     let names: Vec<_> = [&row["firstName"], &row["lastName"]].into_iter().filter_map(text).collect();
-    let booking = ChannelBooking {
+    let mut booking = ChannelBooking {
         channel,
         id: number,
-        revision: 0,
-        is_cancelled: !is_sale || row["status"] == "cancelled",
+        status: ChannelStatus::Cancelled,
         guest: Guest {
             name: names.join(" "),
             email: text(&row["email"]),
@@ -66,33 +68,58 @@ fn part(row: &Value, currency: Currency) -> Option<Part> {
         },
         country: text(&row["country2"]).or_else(|| text(&row["country"])),
         requests: text(&row["comments"]),
-        stays: stays(row, &own, currency).unwrap_or_default(),
-        cancellation_fee: None,
-        collected: None,
-        commission: Scale::of(Some(currency))
-            .read(&row["commission"])
-            .map(|amount| Money::new(amount, currency)),
-        payment: payment(row),
-        tourist_tax: ChannelTouristTax::AsConfigured,
+        stays: stays(row, &own, &figures).unwrap_or_default(),
+        ..ChannelBooking::default()
     };
-    Some(Part {
+    if is_sale {
+        // Without an id, a later version of the row could not be told from another room.
+        let status = if own.starts_with(NO_ID) { Err("id") } else { status(row) };
+        booking.status = status.unwrap_or(ChannelStatus::Requested);
+        if let Err(field) = status {
+            let value =
+                format!("id: {}, status: {}, subStatus: {}", row["id"], row["status"], row["subStatus"]);
+            booking.doubts.push(Doubt { kind: DoubtKind::Status, field: field.to_owned(), value });
+        }
+        figures.apply(&mut booking);
+    }
+    Part {
         id: own,
         siblings,
-        room: id(&row["roomId"]).unwrap_or_default(),
+        room,
         offer: id(&row["offerId"]),
         modified_at: time(&row["modifiedTime"]).or_else(|| time(&row["bookingTime"])).unwrap_or_default(),
         is_sale,
+        is_block: lower(&row["status"]) == "black",
         booking,
-    })
+    }
+}
+
+/// The error is the field that is not understood.
+fn status(row: &Value) -> Result<ChannelStatus, &'static str> {
+    let status = match lower(&row["status"]).as_str() {
+        "confirmed" | "new" => ChannelStatus::Confirmed,
+        "request" => ChannelStatus::Requested,
+        "cancelled" => ChannelStatus::Cancelled,
+        _ => return Err("status"),
+    };
+    match (status, lower(&row["subStatus"]).as_str()) {
+        (_, "" | "none" | "actionrequired" | "nonpayment" | "walkin")
+        | (ChannelStatus::Cancelled, "cancelledbyguest" | "cancelledbyhost" | "waitlist" | "allotment") => {
+            Ok(status)
+        }
+        (ChannelStatus::Confirmed | ChannelStatus::Cancelled, "noshow") => Ok(ChannelStatus::NoShow),
+        (_, "waitlist") => Ok(ChannelStatus::Requested),
+        _ => Err("subStatus"),
+    }
 }
 
 /// The rooms of one row share its guests and its price.
-fn stays(row: &Value, own: &str, currency: Currency) -> Option<Vec<ChannelStay>> {
+fn stays(row: &Value, own: &str, figures: &Figures<'_>) -> Option<Vec<ChannelStay>> {
     let check_in = date(&row["arrival"])?;
     let check_out = date(&row["departure"])?;
-    let scale = Scale::of(Some(currency));
     let rooms = i64::from(positive::<u8>(&row["roomQty"]).unwrap_or(1));
     let count = |field: &str| i64::from(integer::<u8>(&row[field]).unwrap_or(0));
+    let mut ages = child_ages(row).into_iter();
     let stay = |at: i64| {
         let share = |total: i64| total / rooms + i64::from(at < total % rooms);
         ChannelStay {
@@ -103,38 +130,11 @@ fn stays(row: &Value, own: &str, currency: Currency) -> Option<Vec<ChannelStay>>
             check_in,
             check_out,
             adults: share(count("numAdult")) as u32,
-            children: vec![CHILD_AGE; share(count("numChild")) as usize],
-            total: Money::new(share(scale.read(&row["price"]).unwrap_or(0)), currency),
-            nights: nightly(row, check_in, check_out, scale).unwrap_or_default(),
+            children: (0..share(count("numChild"))).map(|_| ages.next().unwrap_or(CHILD_AGE)).collect(),
+            total: Money::new(share(figures.price), figures.currency),
+            nights: figures.nights.clone(),
             guest_name: None,
         }
     };
     Some((0..rooms).map(stay).collect())
-}
-
-/// No field has the prices of the nights. The free text about the rate counts if each night has a line from its date to an amount.
-fn nightly(row: &Value, check_in: Date, check_out: Date, scale: Scale) -> Option<Vec<i64>> {
-    let description = row["rateDescription"].as_str()?;
-    let amount = |day| {
-        let date = Date(day).to_string();
-        let line = description.lines().find_map(|line| line.trim().strip_prefix(&date))?;
-        scale.read(&line.split_whitespace().next_back()?.into())
-    };
-    (check_in.0..check_out.0).map(amount).collect()
-}
-
-fn payment(row: &Value) -> ChannelPayment {
-    let has_code = |code: &str| items(&row["infoItems"]).iter().any(|item| item["code"] == code);
-    let has_item = |subtype: i64| items(&row["invoiceItems"]).iter().any(|item| item["subType"] == subtype);
-    if has_item(VIRTUAL_CARD) || has_code("BOOKINGCOMVIRTCARD") {
-        ChannelPayment::VirtualCard
-    } else if has_item(CHANNEL_COLLECT)
-        || has_code("BOOKINGCOMBANKTRANS")
-        || has_code("EXPEDIACOLLECT")
-        || row["channel"] == "airbnb"
-    {
-        ChannelPayment::AtChannel
-    } else {
-        ChannelPayment::AtHotel
-    }
 }

@@ -69,7 +69,8 @@ pub(super) fn body(property: &RemoteProperty, rooms: &[(String, Vec<Change>)]) -
     let room = |(room, changes): &(String, Vec<Change>)| {
         let fields = price_fields(property, room);
         let mut item = json!({"roomId": room.parse::<i64>().unwrap_or_default()});
-        item["calendar"] = changes.iter().map(|change| range(change, &fields, scale)).collect();
+        let ranges = |change| zeros(change, &fields).into_iter().chain([range(change, &fields, scale)]);
+        item["calendar"] = changes.iter().flat_map(ranges).collect();
         item
     };
     rooms.iter().map(room).collect()
@@ -83,6 +84,16 @@ pub(super) fn result(room: &str, item: &Value) -> Result<(), Fault> {
     let first = items(&item["errors"]).first().unwrap_or(&item["warnings"][0]);
     let words = [Some(format!("room {room}")), text(&first["field"]), text(&first["message"])];
     Err((FailureKind::Rejected, words.into_iter().flatten().collect::<Vec<_>>().join(": ")))
+}
+
+/// The API's documents remove a price with null, and the wiki with 0. The usual range follows this one, so no 0 stays where null works.
+fn zeros(change: &Change, fields: &[(String, String)]) -> Option<Value> {
+    let prices = change.prices.as_ref().filter(|_| change.removes_twice)?;
+    let mut range = json!({"from": change.nights.from.to_string(), "to": change.nights.to.to_string()});
+    for (_, field) in fields.iter().filter(|(price, _)| !prices.contains_key(price)) {
+        range[field] = 0.into();
+    }
+    fields.iter().any(|(price, _)| !prices.contains_key(price)).then_some(range)
 }
 
 fn range(change: &Change, fields: &[(String, String)], scale: Scale) -> Value {

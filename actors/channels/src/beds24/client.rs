@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::values::{Query, integer, text};
 use crate::sync::adapter::Fault;
+use crate::sync::vault::Vault;
 use crate::transport::{HttpRequest, HttpResponse, Transport};
 
 const TOKEN: &str = "/authentication/token";
@@ -22,7 +23,11 @@ pub(crate) struct Beds24<'a> {
     transport: &'a dyn Transport,
     pub(super) now: Timestamp,
     pub(super) tokens: Tokens,
-    pub(super) has_new_tokens: bool,
+    has_new_tokens: bool,
+    pub(super) has_unstored_tokens: bool,
+    /// Whether Beds24 has replaced the refresh token, and the new one is not in the vault.
+    is_rotated: bool,
+    pub(super) vault: Option<Vault>,
     pub(super) credits: Option<Credits>,
     /// The `Date` of the last response.
     pub(super) remote_time: Option<Timestamp>,
@@ -42,6 +47,9 @@ impl<'a> Beds24<'a> {
             now: Timestamp(0),
             tokens: Tokens::default(),
             has_new_tokens: false,
+            has_unstored_tokens: false,
+            is_rotated: false,
+            vault: None,
             credits: None,
             remote_time: None,
         }
@@ -87,6 +95,7 @@ impl<'a> Beds24<'a> {
                 let headers = vec![("refreshToken", self.tokens.refresh.clone())];
                 self.obtain_tokens(TOKEN, headers, FailureKind::Unauthorized).await?;
             }
+            self.store_rotated().await?;
             let headers = vec![("token", self.tokens.access.clone())];
             match self
                 .send(HttpRequest { method, path, query: query.clone(), headers, body: body.clone() })
@@ -96,6 +105,16 @@ impl<'a> Beds24<'a> {
                 result => return result,
             }
         }
+    }
+
+    async fn store_rotated(&mut self) -> Result<(), Fault> {
+        let Some(vault) = self.vault.as_ref().filter(|_| self.is_rotated) else { return Ok(()) };
+        let credential = serde_json::to_string(&self.tokens).map_err(|_| unreadable())?;
+        let is_stored = vault.store(credential).await?;
+        // If another exchange has stored its tokens first, these must neither be used nor replace them.
+        self.has_unstored_tokens = false;
+        self.is_rotated = !is_stored;
+        if is_stored { Ok(()) } else { Err((FailureKind::Internal, "the tokens have changed".to_owned())) }
     }
 
     pub(super) async fn obtain_tokens(
@@ -123,11 +142,13 @@ impl<'a> Beds24<'a> {
         let kept = (path == TOKEN).then(|| self.tokens.refresh.clone());
         let secs = i64::from(integer::<u32>(&reply["expiresIn"]).unwrap_or(3600));
         self.tokens = Tokens {
-            refresh: text(&reply["refreshToken"]).or(kept).ok_or_else(unreadable)?,
+            refresh: text(&reply["refreshToken"]).or_else(|| kept.clone()).ok_or_else(unreadable)?,
             access: text(&reply["token"]).ok_or_else(unreadable)?,
             refresh_at: self.now.plus_secs(secs - secs / 10),
         };
         self.has_new_tokens = true;
+        self.has_unstored_tokens = true;
+        self.is_rotated = kept.is_some_and(|old| old != self.tokens.refresh);
         Ok(())
     }
 

@@ -3,9 +3,12 @@
 mod bookings;
 mod calendar;
 mod client;
+mod invoice;
+mod money;
 mod properties;
 #[cfg(test)]
 mod tests;
+mod texts;
 mod values;
 
 use std::collections::BTreeMap;
@@ -15,6 +18,7 @@ use contracts::reservations::Nights;
 use protocol::Timestamp;
 
 use crate::sync::adapter::{Adapter, Change, Fault, Part, PartPage, RemoteCalendar};
+use crate::sync::vault::Vault;
 pub(crate) use client::Beds24;
 use values::flags;
 
@@ -33,8 +37,12 @@ impl Adapter for Beds24<'_> {
         self.now = now;
     }
 
+    fn store_in(&mut self, vault: Vault) {
+        self.vault = Some(vault);
+    }
+
     fn new_credential(&self) -> Option<String> {
-        serde_json::to_string(&self.tokens).ok().filter(|_| self.has_new_tokens)
+        serde_json::to_string(&self.tokens).ok().filter(|_| self.has_unstored_tokens)
     }
 
     fn credits(&self) -> Option<Credits> {
@@ -50,15 +58,19 @@ impl Adapter for Beds24<'_> {
         self.delete_tokens().await
     }
 
-    async fn properties(&mut self) -> Result<Vec<RemoteProperty>, Fault> {
+    async fn properties(&mut self) -> Result<(Option<String>, Vec<RemoteProperty>), Fault> {
         // This comes first because it replaces an invalid token, whose details would list no scopes.
         let listed = self.list("/properties", flags(&["includeAllRooms", "includePriceRules"])).await;
+        let mut owner = None;
         if !matches!(listed, Err((FailureKind::Unreachable | FailureKind::OutOfCredits, _))) {
-            properties::check_scopes(
-                &self.call("GET", "/authentication/details", Vec::new(), Vec::new()).await?,
-            )?;
+            let details = self.call("GET", "/authentication/details", Vec::new(), Vec::new()).await?;
+            properties::check_scopes(&details)?;
+            owner = values::id(&details["token"]["ownerId"]);
         }
-        Ok(listed?.iter().filter_map(properties::read).collect())
+        let found: Vec<_> = listed?.iter().filter_map(properties::read).collect();
+        // The tokens of one account list the same properties, unless they are limited to one.
+        let first = found.iter().map(|one| format!("property {}", one.id)).min();
+        Ok((owner.or(first), found))
     }
 
     async fn bookings(
@@ -73,6 +85,7 @@ impl Adapter for Beds24<'_> {
 
     async fn parts(&mut self, property: &RemoteProperty, ids: &[String]) -> Result<Vec<Part>, Fault> {
         let mut rows = Vec::new();
+        let ids: Vec<_> = ids.iter().filter(|id| !id.starts_with(bookings::NO_ID)).cloned().collect();
         for ids in ids.chunks(IDS_MAX) {
             let mut query = bookings::query(property, None);
             query.extend(ids.iter().map(|id| ("id", id.clone())));

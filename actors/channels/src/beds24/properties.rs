@@ -35,13 +35,19 @@ pub(super) fn read(row: &Value) -> Option<RemoteProperty> {
 }
 
 fn room(row: &Value, scale: Scale) -> Option<RemoteRoom> {
+    // Beds24 lists all 16 slots for prices. Those in use have a name, but a room's only price needs none.
+    let rules = items(&row["priceRules"]);
+    let has_names = rules.iter().any(|rule| text(&rule["name"]).is_some());
+    let used = rules.iter().filter(|rule| text(&rule["name"]).is_some() || (!has_names && rule["id"] == 1));
     Some(RemoteRoom {
         id: id(&row["id"])?,
         name: name(row)?,
         units: positive(&row["qty"]),
         sleeps: positive(&row["maxPeople"]),
+        min_stay: positive(&row["minStay"]),
+        max_stay: positive(&row["maxStay"]),
         is_stay_through: row["restrictionStrategy"] == "stayThrough",
-        prices: items(&row["priceRules"]).iter().filter_map(|one| price(one, scale)).collect(),
+        prices: used.filter_map(|one| price(one, scale)).collect(),
     })
 }
 

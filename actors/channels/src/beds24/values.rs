@@ -4,6 +4,9 @@ use domain::{Currency, Date};
 use protocol::Timestamp;
 use serde_json::Value;
 
+/// Far above Beds24's greatest price, and low enough for sums not to overflow.
+const NUMBER_MAX: f64 = 1e10;
+
 pub(super) type Query = Vec<(&'static str, String)>;
 
 pub(super) fn flags(names: &[&'static str]) -> Query {
@@ -25,6 +28,11 @@ pub(super) fn text(value: &Value) -> Option<String> {
 
 pub(super) fn integer<T: TryFrom<i64>>(value: &Value) -> Option<T> {
     value.as_i64().or_else(|| value.as_str()?.parse().ok())?.try_into().ok()
+}
+
+pub(super) fn decimal(value: &Value) -> Option<f64> {
+    let number: f64 = value.as_f64().or_else(|| value.as_str()?.parse().ok())?;
+    (number.abs() <= NUMBER_MAX).then_some(number)
 }
 
 /// Beds24 also uses 0 for none.
@@ -58,8 +66,17 @@ impl Scale {
 
     /// `None` unless it is positive.
     pub fn read(self, value: &Value) -> Option<i64> {
-        let number = value.as_f64().or_else(|| value.as_str()?.parse().ok())?;
-        Some((number * self.0).round() as i64).filter(|amount| *amount > 0)
+        decimal(value).map(|number| self.minor(number)).filter(|amount| *amount > 0)
+    }
+
+    pub fn minor(self, number: f64) -> i64 {
+        (number.clamp(-NUMBER_MAX, NUMBER_MAX) * self.0).round() as i64
+    }
+
+    /// With all decimals of the currency, for staff.
+    pub fn show(self, amount: i64) -> String {
+        let digits = (self.0 as u32).ilog10() as usize;
+        format!("{:.digits$}", amount as f64 / self.0)
     }
 
     pub fn write(self, amount: i64) -> Value {
