@@ -80,6 +80,11 @@ impl Service for Channels {
             Command::CompareConnection(request) => {
                 return sync::compare(turn, request.hotel).map(Reply::from);
             }
+            Command::CloseConnection(request) => return sync::close(turn, request).map(Reply::from),
+            Command::ReplaceWebhookKey(request) => {
+                return sync::replace_webhook_key(turn, request).map(Reply::from);
+            }
+            Command::StoreCredential(request) => return sync::vault::store(turn, request).map(Reply::from),
             Command::PokeConnection(request) => sync::poke(turn, request.hotel),
             Command::AriChanged(request) => sync::ari_changed(turn, request),
             Command::AnnounceWrite(request) => return sync::announce(turn, request).map(Reply::from),
@@ -118,6 +123,7 @@ impl Service for Channels {
         match query {
             Query::ListFeeds(request) => feeds::list(view, caller, &request).map(Answer::from),
             Query::GetConnection(request) => sync::get(view, caller, request.hotel).map(Answer::from),
+            Query::GetWebhookSerial(request) => sync::webhook_serial(view, request.hotel).map(Answer::from),
             Query::AwaitBooking(request) => {
                 inbox::queries::of_booking(view, caller, &request).map(Answer::from)
             }

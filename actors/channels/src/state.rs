@@ -6,7 +6,7 @@ use contracts::channels::{Difference, FailureKind, Feed, RemoteProperty, SeenBoo
 use domain::{ChannelMessageId, Date, FeedId, HotelId};
 use group::{Index, Tree};
 
-use crate::link::Link;
+use crate::link::{Link, Member};
 
 group::trees!(
     /// The calendar feeds that a hotel reads from portals.
@@ -22,13 +22,22 @@ group::trees!(
             link.mapping.as_ref().map(|mapping| ((link.provider as u8, mapping.property.clone()), *hotel))
         }),
     );
+    /// The hotels that share the credits of an account at a provider.
+    pub(crate) const ACCOUNT_HOTELS: Index<(u8, String, HotelId), Member> = Index::new(
+        61,
+        "hotels of remote accounts",
+        &LINKS.entries(|hotel, link| {
+            link.share.account.clone().map(|account| ((link.provider as u8, account, *hotel), link.member()))
+        }),
+    );
     /// The connections that are on and fail. `None`: a difference keeps returning.
     pub(crate) const FAILING: Index<HotelId, Option<FailureKind>> = Index::new(
         56,
         "failing connections",
         &LINKS.entries(|hotel, link| {
-            let kind = link.failure.as_ref().map(|failure| failure.kind);
-            (link.is_on && (kind.is_some() || link.has_persistent_difference)).then_some((*hotel, kind))
+            let kind = link.health.failure.as_ref().map(|failure| failure.kind);
+            (link.is_on && (kind.is_some() || link.health.has_persistent_difference))
+                .then_some((*hotel, kind))
         }),
     );
 

@@ -8,6 +8,8 @@ use domain::Date;
 use protocol::Timestamp;
 use use_cases::channel_rates::NightRates;
 
+use super::vault::Vault;
+
 /// The kind of a failure, and its detail.
 pub(crate) type Fault = (FailureKind, String);
 
@@ -19,7 +21,10 @@ pub(crate) trait Adapter: Send {
     /// The first call. `credential` is the last result of [`Self::new_credential`].
     fn open(&mut self, credential: Option<&str>, now: Timestamp);
 
-    /// The tokens, if they were obtained or refreshed.
+    /// Tokens that end the earlier ones are stored there before their first use.
+    fn store_in(&mut self, vault: Vault);
+
+    /// The tokens, if they were obtained or refreshed, and are not stored yet.
     fn new_credential(&self) -> Option<String>;
 
     /// As of the last response.
@@ -30,8 +35,10 @@ pub(crate) trait Adapter: Send {
 
     fn revoke(&mut self) -> impl Future<Output = Result<(), Fault>> + Send;
 
-    /// Fails if the tokens lack a right that any method needs.
-    fn properties(&mut self) -> impl Future<Output = Result<Vec<RemoteProperty>, Fault>> + Send;
+    /// The id of the account whose credits the tokens use, and its properties. Fails if the tokens lack a right that any method needs.
+    fn properties(
+        &mut self,
+    ) -> impl Future<Output = Result<(Option<String>, Vec<RemoteProperty>), Fault>> + Send;
 
     /// One page, counted from 1, with cancelled bookings.
     fn bookings(
@@ -82,6 +89,8 @@ pub(crate) struct Part {
     pub modified_at: Timestamp,
     /// False for inquiries and blocks, which count as cancelled.
     pub is_sale: bool,
+    /// Whether it takes its rooms at the channel manager all the same.
+    pub is_block: bool,
     /// With the stays of this part, also if it is cancelled; none if their dates cannot be read. The engine sets the revision, room
     /// types and rate plans.
     pub booking: ChannelBooking,
@@ -106,6 +115,8 @@ pub(crate) struct Change {
     pub restrictions: Option<Restrictions>,
     /// The room's other prices are removed.
     pub prices: Option<BTreeMap<String, i64>>,
+    /// Whether they are removed in two ways, in case the usual one is ignored.
+    pub removes_twice: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]

@@ -3,16 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::channels::{
-    BookingFilter, BookingPoll, BookingScan, ChannelBooking, ChannelPayment, ChannelStay, FailureKind,
+    BookingFilter, BookingPoll, BookingScan, ChannelBooking, ChannelStatus, ChannelStay, FailureKind,
     RemoteProperty, RoomMapping, SeenBooking, SeenPart, booking_key,
 };
 use contracts::reservations::Nights;
-use domain::{HotelId, Money, RatePlanId};
+use domain::{HotelId, RatePlanId};
 use group::EffectContext;
 use protocol::Timestamp;
 
 use super::adapter::{Adapter, Fault, Part};
 use super::calendar::digest;
+use super::merge::merged;
 use crate::link::{Link, Steps, utc_date};
 use crate::state::{SEEN, SEEN_PARTS};
 
@@ -22,14 +23,16 @@ pub(super) const ROUTINE_OVERLAP_SECS: i64 = 120;
 
 /// The list to continue or to begin.
 pub(super) fn scan(link: &Link, steps: Steps, now: Timestamp) -> BookingScan {
-    let filter = match link.cursor {
+    let filter = match link.reading.cursor {
         Some(cursor) if steps.is_routine => {
             BookingFilter::ModifiedAfter(cursor.plus_secs(-ROUTINE_OVERLAP_SECS))
         }
-        Some(cursor) if !link.lists_bookings => BookingFilter::ModifiedAfter(cursor.plus_secs(-OVERLAP_SECS)),
+        Some(cursor) if !link.comparison.lists_bookings => {
+            BookingFilter::ModifiedAfter(cursor.plus_secs(-OVERLAP_SECS))
+        }
         _ => BookingFilter::DepartingAfter(link.today(now).min(utc_date(now)).plus_days(-1)),
     };
-    link.scan.unwrap_or(BookingScan {
+    link.reading.scan.unwrap_or(BookingScan {
         filter,
         pages_read: 0,
         began_at: now,
@@ -131,7 +134,7 @@ fn is_new(part: &Part, known: &[SeenPart]) -> bool {
 }
 
 fn content(part: &Part) -> u64 {
-    digest(&(&part.booking, &part.offer, part.modified_at))
+    digest(&(&part.booking, &part.offer, part.modified_at, part.is_block))
 }
 
 fn summary(part: &Part, known: &[SeenPart], property: &RemoteProperty, mapped: &[RoomMapping]) -> SeenPart {
@@ -148,6 +151,11 @@ fn summary(part: &Part, known: &[SeenPart], property: &RemoteProperty, mapped: &
         id: part.id.clone(),
         room: part.room.clone(),
         nights: nights.reduce(Nights::span),
+        units: if part.booking.is_cancelled() && !part.is_block {
+            0
+        } else {
+            part.booking.stays.len() as u32
+        },
         modified_at: part.modified_at,
         digest: content(part),
         offer: part.offer.clone(),
@@ -163,27 +171,20 @@ fn join(
     property: &RemoteProperty,
     mapped: &[RoomMapping],
 ) -> (SeenBooking, Option<ChannelBooking>) {
-    let live: Vec<_> = parts.iter().filter(|part| !part.booking.is_cancelled).collect();
+    let live: Vec<_> = parts.iter().filter(|part| !part.booking.has_ended()).collect();
     let is_active = !live.is_empty();
     let is_readable = live.iter().all(|part| !part.booking.stays.is_empty());
-    let counted = if is_active { live } else { parts.iter().collect() };
+    let no_shows: Vec<_> = parts.iter().filter(|part| part.booking.status == ChannelStatus::NoShow).collect();
+    let counted = [live, no_shows].into_iter().find(|some| !some.is_empty());
+    let counted = counted.unwrap_or_else(|| parts.iter().collect());
     let times = parts.iter().map(|part| u64::try_from(part.modified_at.seconds()).unwrap_or(0));
     let mut requests: Vec<_> = counted.iter().filter_map(|part| part.booking.requests.as_deref()).collect();
     requests.dedup();
-    let commissions = counted.iter().filter_map(|part| part.booking.commission);
     let mut booking = ChannelBooking {
         revision: times.chain(earlier.map(|earlier| earlier.revision)).max().unwrap_or(0),
-        is_cancelled: !is_active,
         requests: (!requests.is_empty()).then(|| requests.join("\n")),
-        commission: commissions
-            .reduce(|sum, one| Money::new(sum.amount.saturating_add(one.amount), sum.currency)),
-        payment: parts
-            .iter()
-            .map(|part| part.booking.payment)
-            .find(|one| *one != ChannelPayment::AtHotel)
-            .unwrap_or_default(),
         stays: Vec::new(),
-        ..parts[0].booking.clone()
+        ..merged(parts, &counted)
     };
     let summary = |part| summary(part, earlier.map_or(&[], |earlier| &earlier.parts), property, mapped);
     for part in counted {
@@ -206,7 +207,9 @@ fn join(
         booking.stays.clear();
     }
     let was_delivered = earlier.is_some_and(|earlier| earlier.is_delivered);
-    let delivers = was_delivered || parts.iter().any(|part| part.is_sale);
+    // An inquiry or a block that is cancelled has never been a sale, whatever price it keeps.
+    let is_sale = |part: &Part| part.is_sale && (earlier.is_none() || !part.booking.is_cancelled());
+    let delivers = was_delivered || parts.iter().any(is_sale);
     let seen = SeenBooking {
         channel: booking.channel.clone(),
         id: booking.id.clone(),

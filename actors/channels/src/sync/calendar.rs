@@ -2,13 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use contracts::channels::{DifferenceKind, RoomReport, SentNight};
+use contracts::channels::{DifferenceKind, MissCause, RoomReport, SentNight};
 use contracts::reservations::Nights;
 use domain::Date;
-use protocol::codec;
+use protocol::{Timestamp, codec};
 use use_cases::channel_rates::{ChannelNight, NightRates};
 
 use super::adapter::{Change, RemoteCalendar, RemoteNight, Restrictions};
+use super::misses;
+
+/// The positions in [`SentNight::values`].
+const AVAILABLE: usize = 0;
+const RESTRICTIONS: usize = 1;
+const PRICES: usize = 2;
+/// A night is closed altogether once a closed rate was found with its price so often.
+const PRICE_KEPT_TIMES: u32 = 3;
 
 /// The changes that a write may contain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,6 +26,14 @@ pub(super) enum Selection {
     /// The nights on which nothing but prices has changed.
     Prices,
     All,
+}
+
+/// The outcome of a write.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Written {
+    Unanswered,
+    Rejected,
+    Confirmed,
 }
 
 #[derive(Default)]
@@ -30,18 +46,36 @@ pub(super) struct Calendar {
 struct Night {
     wanted: ChannelNight,
     /// `wanted` in the form of the next two.
-    target: SentNight,
+    summary: SentNight,
     stored: SentNight,
     remote: SentNight,
+    /// Whether this exchange has read an unexpected availability.
+    has_other_availability: bool,
+    now: Timestamp,
 }
 
 impl Calendar {
-    pub fn new(wanted: Vec<ChannelNight>, sent: &BTreeMap<Date, SentNight>) -> Self {
+    pub fn new(wanted: Vec<ChannelNight>, sent: &BTreeMap<Date, SentNight>, now: Timestamp) -> Self {
         let night = |wanted: ChannelNight| {
             let stored = sent.get(&wanted.date).copied().unwrap_or_default();
-            Night { target: summary(Some(wanted.available), &wanted.rates), wanted, stored, remote: stored }
+            let summary = summary(Some(wanted.available), &wanted.rates);
+            let mut night =
+                Night { wanted, summary, stored, remote: stored, has_other_availability: false, now };
+            // The wanted availability depends on the miss of the prices.
+            for at in [PRICES, RESTRICTIONS, AVAILABLE] {
+                let target = night.target().values()[at];
+                night.remote.misses[at].take_if(|miss| miss.read == target);
+            }
+            night
         };
         Self { nights: wanted.into_iter().map(night).collect(), ..Self::default() }
+    }
+
+    /// Has refused values written again now.
+    pub fn end_pauses(&mut self) {
+        for Night { remote, now, .. } in &mut self.nights {
+            remote.misses.iter_mut().flatten().for_each(|miss| miss.retry_at = miss.retry_at.min(*now));
+        }
     }
 
     /// `None` if there is nothing to send or to read.
@@ -57,7 +91,8 @@ impl Calendar {
                 Some(last)
                     if last.nights.to.plus_days(1) == change.nights.from
                         && (last.available, last.restrictions, &last.prices)
-                            == (change.available, change.restrictions, &change.prices) =>
+                            == (change.available, change.restrictions, &change.prices)
+                        && last.removes_twice == change.removes_twice =>
                 {
                     last.nights.to = change.nights.to;
                 }
@@ -67,22 +102,25 @@ impl Calendar {
         changes
     }
 
+    /// Whether the bookings have to be known: to write an availability, or to explain one.
     pub fn needs_availability(&self) -> bool {
-        self.nights.iter().any(Night::needs_availability)
+        self.nights.iter().any(|night| night.needs_availability() || night.has_other_availability)
     }
 
     /// Unless the write is confirmed, its values are unknown.
-    pub fn written(&mut self, changes: &[Change], is_confirmed: bool) {
+    pub fn written(&mut self, changes: &[Change], outcome: Written) {
         for change in changes {
             let first = self.nights.partition_point(|night| night.wanted.date < change.nights.from);
             for night in
                 self.nights[first..].iter_mut().take_while(|night| night.wanted.date <= change.nights.to)
             {
-                let new = if is_confirmed { night.target } else { SentNight::default() };
+                let new = if outcome == Written::Confirmed { night.target() } else { SentNight::default() };
                 night.remote = SentNight {
                     available: change.available.map_or(night.remote.available, |_| new.available),
                     restrictions: change.restrictions.map_or(night.remote.restrictions, |_| new.restrictions),
                     prices: change.prices.as_ref().map_or(night.remote.prices, |_| new.prices),
+                    is_rejected: outcome == Written::Rejected,
+                    misses: night.remote.misses,
                 };
             }
         }
@@ -113,8 +151,11 @@ impl Calendar {
     pub fn report(mut self, room: String, knows_bookings: bool) -> RoomReport {
         self.differences
             .retain(|(_, kind)| knows_bookings || !matches!(kind, DifferenceKind::Availability { .. }));
+        for night in self.nights.iter_mut().filter(|night| night.has_other_availability && !knows_bookings) {
+            night.remote.misses[AVAILABLE] = night.stored.misses[AVAILABLE];
+        }
         let changed = self.nights.iter().filter(|night| night.remote != night.stored);
-        let unsent = self.nights.iter().filter(|night| night.remote != night.target);
+        let unsent = self.nights.iter().filter(|night| night.due().contains(&true));
         RoomReport {
             room,
             sent: changed.map(|night| (night.wanted.date, night.remote)).collect(),
@@ -131,61 +172,118 @@ impl Night {
         Nights { from: self.wanted.date, to: self.wanted.date }
     }
 
+    /// How often in a row a closed rate was found with its price.
+    fn times_price_kept(&self) -> u32 {
+        self.remote.misses[PRICES]
+            .filter(|miss| miss.cause == MissCause::PriceKept)
+            .map_or(0, |miss| miss.times)
+    }
+
+    fn available(&self) -> i32 {
+        if self.times_price_kept() >= PRICE_KEPT_TIMES { 0 } else { self.wanted.available }
+    }
+
+    fn target(&self) -> SentNight {
+        SentNight { available: Some(self.available()), ..self.summary }
+    }
+
+    /// For each value, whether it differs and is not in a pause.
+    fn due(&self) -> [bool; 3] {
+        let remote = self.remote.values();
+        let target = self.target().values();
+        std::array::from_fn(|at| {
+            let is_paused = self.remote.misses[at].is_some_and(|miss| {
+                (Some(miss.expected), miss.read) == (target[at], remote[at]) && miss.retry_at > self.now
+            });
+            remote[at] != target[at] && !is_paused
+        })
+    }
+
     fn needs_availability(&self) -> bool {
-        self.remote.available != self.target.available || self.remote.restrictions != self.target.restrictions
+        let due = self.due();
+        // The availability of a night without prices cannot be read, so its first price must not reveal an old one.
+        let is_hidden = || self.remote.prices == Some(digest(&BTreeMap::<String, i64>::new()));
+        due[AVAILABLE] || due[RESTRICTIONS] || (due[PRICES] && is_hidden())
     }
 
     fn change(&self, selection: Selection) -> Option<Change> {
-        let Self { wanted, target, remote, .. } = self;
+        let due = self.due();
+        let rates = &self.wanted.rates;
         match selection {
-            Selection::Closings => (wanted.available == 0 && remote.available != Some(0)).then(|| Change {
+            Selection::Closings => (self.available() == 0 && due[AVAILABLE]).then(|| Change {
                 nights: self.alone(),
                 available: Some(0),
                 restrictions: None,
                 prices: None,
+                removes_twice: false,
             }),
             // A price alone could put a night on sale without its restrictions.
             Selection::Prices if self.needs_availability() => None,
-            Selection::Prices | Selection::All => (remote != target).then(|| Change {
+            Selection::Prices | Selection::All => due.contains(&true).then(|| Change {
                 nights: self.alone(),
-                available: self.needs_availability().then_some(wanted.available),
-                restrictions: (remote.restrictions != target.restrictions).then(|| (&wanted.rates).into()),
-                prices: (remote.prices != target.prices).then(|| wanted.rates.prices.clone()),
+                available: self.needs_availability().then_some(self.available()),
+                restrictions: due[RESTRICTIONS].then(|| rates.into()),
+                prices: due[PRICES].then(|| rates.prices.clone()),
+                removes_twice: self.times_price_kept() > 0,
             }),
         }
     }
 
     fn compare(&mut self, theirs: &RemoteNight) -> Vec<DifferenceKind> {
-        fn is_unexpected<T: PartialEq>(read: Option<T>, known: Option<T>, target: Option<T>) -> bool {
-            known.is_some() && read != known && read != target
-        }
+        let known = self.remote;
+        let ours = self.available();
+        let target = self.target().values();
         // An overbooked night stays negative there, so that one cancellation does not reopen it.
         let mut read = summary(theirs.available.map(|rooms| rooms.max(0)), &theirs.rates);
         read.restrictions = read.restrictions.filter(|_| !theirs.is_overridden);
-        let known = std::mem::replace(&mut self.remote, read);
+        // A night without prices reads as sold out, whatever was written.
+        let is_hidden = theirs.rates.prices.is_empty() && theirs.available.unwrap_or(0) == 0;
+        if is_hidden {
+            read.available = known.available;
+        }
+        let has_closed_rate =
+            theirs.rates.prices.keys().any(|price| !self.wanted.rates.prices.contains_key(price));
+        let causes = [
+            if read.available > Some(ours) { MissCause::MoreRooms } else { MissCause::FewerRooms },
+            MissCause::Restrictions,
+            if has_closed_rate { MissCause::PriceKept } else { MissCause::OtherPrice },
+        ];
+        self.remote = SentNight { misses: known.misses, ..read };
         let mut found = Vec::new();
-        if is_unexpected(read.available, known.available, self.target.available) {
-            found.push(DifferenceKind::Availability {
-                ours: self.wanted.available,
-                theirs: theirs.available.unwrap_or(0),
-            });
-        }
-        if is_unexpected(read.restrictions, known.restrictions, self.target.restrictions) {
-            found.push(DifferenceKind::Restrictions);
-        }
-        if is_unexpected(read.prices, known.prices, self.target.prices) {
-            let ours = &self.wanted.rates.prices;
-            let theirs = &theirs.rates.prices;
-            for price in ours.keys().chain(theirs.keys().filter(|price| !ours.contains_key(*price))) {
-                let ours = ours.get(price).copied();
-                let theirs = theirs.get(price).copied();
-                if ours != theirs {
-                    found.push(DifferenceKind::Price { price: price.clone(), ours, theirs });
+        for (at, value) in read.values().into_iter().enumerate() {
+            if value == target[at] {
+                self.remote.misses[at] = None;
+                continue;
+            }
+            let expected = known.values()[at].or(target[at].filter(|_| known.is_rejected));
+            let Some(expected) = expected.filter(|one| Some(*one) != value) else { continue };
+            if at == AVAILABLE && is_hidden {
+                continue;
+            }
+            let miss = misses::next(known.misses[at], causes[at], expected, value, self.now);
+            self.remote.misses[at] = Some(miss);
+            self.has_other_availability |= at == AVAILABLE;
+            match at {
+                _ if misses::is_refused(&miss) => {}
+                AVAILABLE => {
+                    found.push(DifferenceKind::Availability { ours, theirs: theirs.available.unwrap_or(0) });
                 }
+                RESTRICTIONS => found.push(DifferenceKind::Restrictions),
+                _ => found.extend(other_prices(&self.wanted.rates.prices, &theirs.rates.prices)),
             }
         }
         found
     }
+}
+
+fn other_prices(ours: &BTreeMap<String, i64>, theirs: &BTreeMap<String, i64>) -> Vec<DifferenceKind> {
+    let difference = |price: &String| {
+        let ours = ours.get(price).copied();
+        let theirs = theirs.get(price).copied();
+        (ours != theirs).then(|| DifferenceKind::Price { price: price.clone(), ours, theirs })
+    };
+    let prices = ours.keys().chain(theirs.keys().filter(|price| !ours.contains_key(*price)));
+    prices.filter_map(difference).collect()
 }
 
 fn summary(available: Option<i32>, rates: &NightRates) -> SentNight {
@@ -193,6 +291,7 @@ fn summary(available: Option<i32>, rates: &NightRates) -> SentNight {
         available,
         restrictions: Some(digest(&Restrictions::from(rates))),
         prices: Some(digest(&rates.prices)),
+        ..SentNight::default()
     }
 }
 
@@ -201,65 +300,4 @@ pub(super) fn digest(value: &impl serde::Serialize) -> u64 {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn rates(amount: i64) -> NightRates {
-        NightRates { prices: [("1".to_owned(), amount)].into(), ..NightRates::default() }
-    }
-
-    /// Each night was sent with 3 rooms at 100.
-    fn calendar(wanted: &[(i32, i64)]) -> Calendar {
-        let wanted = wanted.iter().zip(0..).map(|(&(available, amount), day)| ChannelNight {
-            date: Date(day),
-            available,
-            rates: rates(amount),
-        });
-        Calendar::new(
-            wanted.collect(),
-            &(0..9).map(|day| (Date(day), summary(Some(3), &rates(100)))).collect(),
-        )
-    }
-
-    #[test]
-    fn only_closings_and_prices_are_sent_before_the_bookings_are_read() {
-        let calendar = calendar(&[(0, 100), (0, 100), (3, 100), (2, 90), (3, 90)]);
-        let changes = |selection| -> Vec<_> {
-            let changes = calendar.changes(selection).into_iter();
-            changes
-                .map(|one| (one.nights.from.0, one.nights.to.0, one.available, one.prices.is_some()))
-                .collect()
-        };
-        assert_eq!(changes(Selection::Closings), [(0, 1, Some(0), false)]);
-        assert_eq!(changes(Selection::Prices), [(4, 4, None, true)]);
-        assert_eq!(
-            changes(Selection::All),
-            [(0, 1, Some(0), false), (3, 3, Some(2), true), (4, 4, None, true)]
-        );
-    }
-
-    #[test]
-    fn an_unconfirmed_write_stays_in_the_backlog_and_its_value_is_unknown() {
-        let mut calendar = calendar(&[(3, 100), (0, 100)]);
-        calendar.written(&calendar.changes(Selection::All), false);
-        let report = calendar.report(String::new(), true);
-        assert_eq!(report.sent, [(Date(1), summary(None, &rates(100)))]);
-        assert_eq!((report.backlog, report.is_urgent), (Some(Nights { from: Date(1), to: Date(1) }), true));
-    }
-
-    #[test]
-    fn an_unsent_change_and_an_overbooked_night_are_no_differences() {
-        let mut calendar = calendar(&[(3, 100), (3, 100), (2, 90), (0, 100)]);
-        let night = |(rooms, amount)| RemoteNight {
-            available: Some(rooms),
-            rates: rates(amount),
-            is_overridden: false,
-        };
-        let remote = (0..).map(Date).zip([(3, 80), (3, 80), (3, 100), (-1, 100)].map(night)).collect();
-        calendar.compare(crate::link::ALL_NIGHTS, &remote);
-        let report = calendar.report(String::new(), true);
-        let kind = DifferenceKind::Price { price: "1".to_owned(), ours: Some(100), theirs: Some(80) };
-        assert_eq!(report.differences, [(Nights { from: Date(0), to: Date(1) }, kind)]);
-        assert_eq!(report.backlog, Some(Nights { from: Date(0), to: Date(2) }));
-    }
-}
+mod tests;

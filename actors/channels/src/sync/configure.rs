@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::channels::{
-    Connect, Connection, Disconnect, MAPPED_ROOMS_MAX, Mapping, Refusal, UpdateConnection,
+    CloseConnection, Connect, Connection, Difference, Disconnect, MAPPED_ROOMS_MAX, Mapping, MissCause,
+    Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::WatchAri;
@@ -11,7 +12,7 @@ use contracts::scope::CONNECTIONS_WRITE;
 use domain::HotelId;
 use group::Turn;
 
-use super::{schedule, status};
+use super::{misses, schedule, status};
 use crate::link::Link;
 use crate::state::{DIFFERENCES, LINKS, PROPERTIES, PROPERTY_HOTELS, SEEN, SENT};
 use crate::{Channels, Effect, access};
@@ -22,8 +23,14 @@ pub(crate) fn connect(turn: &mut T<'_>, request: Connect) -> Result<Box<Connecti
     let Connect { hotel, provider, sealed_code } = request;
     access::require(turn.caller(), hotel, CONNECTIONS_WRITE)?;
     let mut link = turn.get(&LINKS, &hotel).unwrap_or_default();
+    if link.version == 0 {
+        // Random, so that no key of an earlier connection works again.
+        link.webhook_serial = turn.fresh_random() as u32;
+    }
     schedule::end(&mut link, 0, turn.now());
-    (link.provider, link.code, link.credits) = (provider, Some(sealed_code), None);
+    (link.provider, link.access.code, link.share.credits) = (provider, Some(sealed_code), None);
+    // The code may be that of another account.
+    link.share.account = None;
     link.version += 1;
     audit(turn, hotel);
     Ok(restart(turn, hotel, link))
@@ -35,11 +42,13 @@ pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<
     if let Some(mapping) = &mapping {
         check(turn, hotel, &link, mapping)?;
     }
+    let ends_closing = link.is_closing && is_on.is_some();
+    link.is_closing &= !ends_closing;
     let is_on = is_on.unwrap_or(link.is_on);
     if is_on && !link.is_on && mapping.as_ref().map_or(link.mapped(), |mapping| &mapping.rooms).is_empty() {
         return Err(Refusal::NothingMapped);
     }
-    if is_on == link.is_on && (mapping.is_none() || mapping == link.mapping) {
+    if is_on == link.is_on && !ends_closing && (mapping.is_none() || mapping == link.mapping) {
         return Ok(reply(turn, hotel, link));
     }
 
@@ -51,10 +60,49 @@ pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<
     }
     link.is_on = is_on;
     link.version += 1;
-    if is_on {
+    link.reading.preview = None;
+    // A new connection reads the bookings for its preview.
+    if is_on || link.is_new() {
         return Ok(restart(turn, hotel, link));
     }
     interrupt(turn, &mut link);
+    Ok(reply(turn, hotel, link))
+}
+
+pub(crate) fn close(turn: &mut T<'_>, request: CloseConnection) -> Result<Box<Connection>, Refusal> {
+    let CloseConnection { hotel, expect } = request;
+    update(turn, UpdateConnection { hotel, mapping: None, is_on: Some(true), expect })?;
+    let mut link = find(turn, hotel, None)?;
+    link.is_closing = true;
+    link.version += 1;
+    Ok(restart(turn, hotel, link))
+}
+
+/// Switches off once all nights were read back as closed, and no earlier write can arrive late.
+pub(super) fn end_closing(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, differences: &[Difference]) {
+    let is_compared =
+        link.comparison.next_at > turn.now() && !link.is_comparing() && link.health.failures == 0;
+    let is_sent = link.sending.backlog.is_empty()
+        && link.sending.unverified.is_empty()
+        && link.sending.doubted.is_empty();
+    let sells = differences.iter().any(|one| misses::open_cause(one) == Some(MissCause::MoreRooms));
+    if link.is_closing && is_compared && is_sent && !sells {
+        turn.emit(hotel.0, WatchAri { hotel, is_on: false });
+        link.is_on = false;
+        link.is_closing = false;
+        link.version += 1;
+    }
+}
+
+pub(crate) fn replace_webhook_key(
+    turn: &mut T<'_>,
+    ReplaceWebhookKey { hotel, expect }: ReplaceWebhookKey,
+) -> Result<Box<Connection>, Refusal> {
+    let mut link = find(turn, hotel, expect)?;
+    link.webhook_serial = turn.fresh_random() as u32;
+    link.share.has_webhook = false;
+    link.version += 1;
+    audit(turn, hotel);
     Ok(reply(turn, hotel, link))
 }
 
@@ -71,7 +119,7 @@ pub(crate) fn disconnect(turn: &mut T<'_>, Disconnect { hotel, expect }: Disconn
     if link.is_on {
         turn.emit(hotel.0, WatchAri { hotel, is_on: false });
     }
-    if let Some(credential) = link.credential {
+    if let Some(credential) = link.access.credential {
         turn.effect(schedule::effect_key(hotel), &Effect::Revoke { provider: link.provider, credential });
     }
     audit(turn, hotel);
@@ -98,12 +146,10 @@ fn check(turn: &T<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result
         return Err(Refusal::PropertyTaken);
     }
     let mut rooms = BTreeSet::new();
-    let mut room_types = BTreeSet::new();
     let mut prices = BTreeSet::new();
     for one in &mapping.rooms {
         let room = property.room(&one.room).ok_or(Refusal::UnknownAtProvider)?;
-        // No hotel has so many room types.
-        if !rooms.insert(&one.room) || !room_types.insert(one.room_type) || rooms.len() > MAPPED_ROOMS_MAX {
+        if !rooms.insert(&one.room) || rooms.len() > MAPPED_ROOMS_MAX {
             return Err(Refusal::MappedTwice);
         }
         for rate in &one.rates {
@@ -138,21 +184,22 @@ fn forget_property(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
     turn.remove(&DIFFERENCES, &hotel);
     link.mapping = None;
     link.retired.clear();
-    (link.cursor, link.scan, link.compared_at) = (None, None, None);
+    (link.reading.cursor, link.reading.scan, link.comparison.ended_at) = (None, None, None);
+    link.reading.first_day = None;
 }
 
 /// Makes the running exchange obsolete, unless it redeems an invite code, which works only once.
 fn interrupt(turn: &T<'_>, link: &mut Link) {
-    if link.code.is_none() {
+    if link.access.code.is_none() {
         schedule::end(link, 0, turn.now());
     }
-    (link.failure, link.failures, link.routine_at) = (None, 0, turn.now());
-    link.has_persistent_difference = false;
+    (link.health.failure, link.health.failures, link.routine_at) = (None, 0, turn.now());
+    link.health.has_persistent_difference = false;
 }
 
 fn restart(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
     interrupt(turn, &mut link);
-    link.compare_at = turn.now();
+    link.comparison.next_at = turn.now();
     reply(turn, hotel, link)
 }
 

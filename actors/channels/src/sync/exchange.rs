@@ -6,21 +6,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use contracts::channels::{
-    AnnounceWrite, Command, ExchangeReport, Exchanged, FailureKind, RemoteProperty, RemoteRoom,
+    AnnounceWrite, Command, ExchangeReport, Exchanged, FailureKind, RemoteProperty, RemoteRoom, SeenPart,
 };
 use contracts::reservations::{GetAri, Nights};
-use domain::{HotelId, StayDates};
+use domain::HotelId;
 use group::{EffectContext, Failure, Outcome};
 use protocol::Timestamp;
 use token::Seal;
-use use_cases::channel_rates::{ChannelNight, NightRates, project};
+use use_cases::channel_rates::{self, ChannelNight, Doors, project};
 
 use super::adapter::{Adapter, Fault, RemoteCalendar};
-use super::bookings;
-use super::calendar::{Calendar, Selection};
+use super::calendar::{Calendar, Selection, Written};
+use super::vault::Vault;
+use super::{bookings, preview};
 use crate::inbox;
 use crate::link::{Link, Steps, within_horizon};
-use crate::state::{LINKS, PROPERTIES, SENT};
+use crate::state::{LINKS, PROPERTIES, SEEN, SENT};
 
 /// Below the kernel's limit for an effect, so that the completed steps are reported.
 const EXCHANGE_TIMEOUT: Duration = Duration::from_secs(50);
@@ -58,8 +59,11 @@ pub(crate) async fn perform(
         Err(why) => return Outcome::Retry(why.to_string()),
     };
     let open = |sealed: &String| secrets.open::<String>(sealed, now).ok();
-    adapter.open(link.credential.as_ref().and_then(open).as_deref(), now);
-    let code = link.code.as_ref().map(|sealed| open(sealed).unwrap_or_default());
+    adapter.open(link.access.credential.as_ref().and_then(open).as_deref(), now);
+    if let Some(replaced) = link.access.credential.clone() {
+        adapter.store_in(Vault { context: context.clone(), secrets: secrets.clone(), hotel, replaced });
+    }
+    let code = link.access.code.as_ref().map(|sealed| open(sealed).unwrap_or_default());
     let mut exchange = Exchange {
         context,
         adapter,
@@ -72,6 +76,7 @@ pub(crate) async fn perform(
         knows_bookings: false,
         is_outdated: false,
         calendars: BTreeMap::new(),
+        parts: None,
         report: ExchangeReport::default(),
     };
     let result = tokio::time::timeout(EXCHANGE_TIMEOUT, Box::pin(exchange.run(code, &properties))).await;
@@ -117,6 +122,8 @@ struct Exchange<'a, A> {
     knows_bookings: bool,
     is_outdated: bool,
     calendars: BTreeMap<String, Calendar>,
+    /// Those of all known bookings, once they were needed.
+    parts: Option<Vec<SeenPart>>,
     report: ExchangeReport,
 }
 
@@ -126,16 +133,27 @@ impl<A: Adapter> Exchange<'_, A> {
             // The code works once, so its tokens are stored before anything else can fail.
             return self.adapter.redeem(&code).await;
         }
-        if self.link.reads_properties && self.steps.is_routine {
+        if self.link.comparison.reads_properties && self.steps.is_routine {
             match self.adapter.properties().await {
-                Ok(properties) => {
-                    self.report.properties = Some(properties);
+                Ok((account, properties)) => {
+                    self.report.account = account;
+                    let properties = self.report.properties.insert(properties);
+                    self.report.preview = preview::read(
+                        self.context,
+                        &mut self.adapter,
+                        self.hotel,
+                        &self.link,
+                        properties,
+                        self.now,
+                    )
+                    .await?;
                     return Ok(());
                 }
                 Err(fault) => self.note(Err(fault)),
             }
         }
-        let Some(mapping) = self.link.mapping.as_ref().filter(|_| self.link.is_on && self.link.is_verified)
+        let Some(mapping) =
+            self.link.mapping.as_ref().filter(|_| self.link.is_on && self.link.access.is_verified)
         else {
             return Ok(());
         };
@@ -163,7 +181,7 @@ impl<A: Adapter> Exchange<'_, A> {
             self.poll(property).await?;
         }
         if sends && self.report.poll.as_ref().is_none_or(|poll| !poll.has_more) {
-            self.load(property, self.link.backlog.0.keys().cloned().collect()).await?;
+            self.load(property, self.link.sending.backlog.0.keys().cloned().collect()).await?;
             self.write(property, if self.knows_bookings { Selection::All } else { Selection::Prices })
                 .await?;
         }
@@ -172,13 +190,13 @@ impl<A: Adapter> Exchange<'_, A> {
 
     /// All slow work comes before the poll, since the write overwrites the effect of a booking that arrives between the two.
     async fn prepare(&mut self, property: &RemoteProperty) -> Result<(), Fault> {
-        self.load(property, self.link.urgent.clone()).await?;
+        self.load(property, self.link.sending.urgent.clone()).await?;
         self.write(property, Selection::Closings).await?;
-        if self.steps.sends && self.link.scan.is_none() {
-            self.load(property, self.link.backlog.0.keys().cloned().collect()).await?;
+        if self.steps.sends && self.link.reading.scan.is_none() {
+            self.load(property, self.link.sending.backlog.0.keys().cloned().collect()).await?;
         }
         if self.steps.verifies {
-            self.load(property, self.link.unverified.0.keys().cloned().collect()).await?;
+            self.load(property, self.link.sending.unverified.0.keys().cloned().collect()).await?;
             self.verify(property).await?;
         }
         Ok(())
@@ -190,14 +208,18 @@ impl<A: Adapter> Exchange<'_, A> {
             if self.calendars.contains_key(&id) {
                 continue;
             }
-            let unverified = self.link.unverified.get(&id).filter(|_| self.steps.verifies);
-            let nights = self.link.backlog.get(&id).into_iter().chain(unverified).reduce(Nights::span);
+            let unverified = self.link.sending.unverified.get(&id).filter(|_| self.steps.verifies);
+            let nights =
+                self.link.sending.backlog.get(&id).into_iter().chain(unverified).reduce(Nights::span);
             let mut calendar = Calendar::default();
             if let Some((room, nights)) = property.room(&id).zip(nights).filter(|_| managed.contains(&id)) {
                 let wanted = self.wanted(property, room, nights).await?;
                 let key = (self.hotel, id.clone());
                 let sent = self.context.read(|view| view.get(&SENT, &key)).await.map_err(internal)?;
-                calendar = Calendar::new(wanted, &sent.unwrap_or_default());
+                calendar = Calendar::new(wanted, &sent.unwrap_or_default(), self.now);
+                if self.link.comparison.uncompared.contains(&id) {
+                    calendar.end_pauses();
+                }
             }
             self.calendars.insert(id, calendar);
         }
@@ -214,28 +236,42 @@ impl<A: Adapter> Exchange<'_, A> {
             let today = self.link.today(self.now);
             let Some(nights) = within_horizon(span, today) else { return Ok(Vec::new()) };
             let Some(mapping) = self.link.mapped().iter().find(|one| one.room == room.id) else {
-                return Ok(closed(nights));
+                return Ok(closed(room, nights));
             };
+            let mut doors = Doors::new(property, self.link.mapped(), mapping.room_type);
+            if doors.are_several() && self.parts.is_none() {
+                let hotel = self.hotel;
+                let parts = self.context.read(move |view| {
+                    view.scan(&SEEN, &hotel).flat_map(|(_, seen)| seen.parts).collect::<Vec<_>>()
+                });
+                self.parts = Some(parts.await.map_err(internal)?);
+            }
+            for part in self.parts.iter().flatten() {
+                if let Some(booked) = part.nights.and_then(|booked| within_horizon(booked, today)) {
+                    doors.book(&part.room, booked, part.units);
+                }
+            }
             let with_departure = Nights { to: nights.to.plus_days(1), ..nights };
             let request = GetAri { hotel: self.hotel, room_type: mapping.room_type, nights: with_departure };
             let call = self.context.call(CALL_TIMEOUT).await.map_err(internal)?;
             let ari = match self.context.client.call(&call, request).await {
                 Ok(ari) => ari,
                 // The hotel has no such room type.
-                Err(Failure::Refused(_)) => return Ok(closed(nights)),
+                Err(Failure::Refused(_)) => return Ok(closed(room, nights)),
                 Err(failure) => return Err(internal(failure)),
             };
-            let projection = (ari.today == today).then(|| project(&ari, property.currency, room, mapping));
+            let projection =
+                (ari.today == today).then(|| project(&ari, property.currency, room, mapping, &doors));
             self.link.today = Some(ari.today);
             self.report.currency = Some(ari.currency);
             if let Some(projection) = projection {
-                return Ok(projection.nights);
+                return Ok(if self.link.is_closing { closed(room, nights) } else { projection.nights });
             }
         }
     }
 
     async fn verify(&mut self, property: &RemoteProperty) -> Result<(), Fault> {
-        let unverified = &self.link.unverified.0;
+        let unverified = &self.link.sending.unverified.0;
         let spans =
             unverified.keys().filter_map(|room| Some((room.clone(), self.calendars.get(room)?.span()?)));
         let (rooms, spans): (Vec<_>, Vec<_>) = spans.unzip();
@@ -273,6 +309,7 @@ impl<A: Adapter> Exchange<'_, A> {
         let mut space = A::CHANGES_MAX;
         batch.retain_mut(|(_, changes)| {
             changes.truncate(space);
+            changes.iter_mut().for_each(|change| change.removes_twice |= !self.link.sending.removes_once);
             space -= changes.len();
             !changes.is_empty()
         });
@@ -287,12 +324,13 @@ impl<A: Adapter> Exchange<'_, A> {
         self.context.client.call(&call, announcement).await.map_err(internal)?;
 
         for (room, changes) in &batch {
-            self.calendars.entry(room.clone()).or_default().written(changes, false);
+            self.calendars.entry(room.clone()).or_default().written(changes, Written::Unanswered);
         }
         let results = self.adapter.write(property, &batch).await;
         self.report.writes_ended += u32::from(!matches!(results, Err((FailureKind::Unreachable, _))));
         for ((room, changes), result) in batch.into_iter().zip(results?) {
-            self.calendars.entry(room).or_default().written(&changes, result.is_ok());
+            let outcome = if result.is_ok() { Written::Confirmed } else { Written::Rejected };
+            self.calendars.entry(room).or_default().written(&changes, outcome);
             self.note(result);
         }
         Ok(())
@@ -307,9 +345,8 @@ impl<A: Adapter> Exchange<'_, A> {
     }
 }
 
-fn closed(nights: Nights) -> Vec<ChannelNight> {
-    let rates = NightRates { min_stay: 1, max_stay: StayDates::NIGHTS_MAX as u16, ..NightRates::default() };
-    nights.each().map(|date| ChannelNight { date, available: 0, rates: rates.clone() }).collect()
+fn closed(room: &RemoteRoom, nights: Nights) -> Vec<ChannelNight> {
+    nights.each().map(|date| channel_rates::closed(room, date)).collect()
 }
 
 fn internal(why: impl std::fmt::Display) -> Fault {

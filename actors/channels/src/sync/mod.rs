@@ -7,15 +7,20 @@
 
 pub(crate) mod adapter;
 mod bookings;
+mod budget;
 mod calendar;
 mod configure;
 mod exchange;
+mod merge;
+mod misses;
+mod preview;
 mod record;
 mod schedule;
 mod status;
+pub(crate) mod vault;
 
-pub(crate) use configure::{compare, connect, disconnect, update};
+pub(crate) use configure::{close, compare, connect, disconnect, replace_webhook_key, update};
 pub(crate) use exchange::{perform, revoke};
 pub(crate) use record::{announce, exchanged};
 pub(crate) use schedule::{COMPARE_SECS, ari_changed, fire, poke, resume};
-pub(crate) use status::{attention, get, is_final, violations};
+pub(crate) use status::{attention, get, is_final, violations, webhook_serial};

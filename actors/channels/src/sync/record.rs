@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 
 use contracts::channels::{
-    AnnounceWrite, BookingFilter, BookingPoll, ConnectionFailure, DIFFERENCES_MAX, Difference,
-    DifferenceKind, ExchangeReport, Exchanged, FailureKind, Origin, Refusal, RoomReport, SeenBooking,
-    SeenPart,
+    AnnounceWrite, BookingFilter, BookingPoll, ChannelBooking, ConnectionFailure, DIFFERENCES_MAX,
+    Difference, DifferenceKind, ExchangeReport, Exchanged, FailureKind, Origin, Refusal, RoomReport,
+    SeenBooking, SeenPart,
 };
 use contracts::reservations::Nights;
 use domain::{Date, HotelId};
@@ -13,15 +13,15 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::bookings::ROUTINE_OVERLAP_SECS;
-use super::schedule::{self, RETRY_SECS_MAX, ROUTINE_SECS};
+use super::budget::{self, ROUTINE_SECS};
+use super::schedule::{self, RETRY_SECS_MAX};
+use super::{configure, misses};
 use crate::link::{Link, Spans, within_horizon};
 use crate::state::{DIFFERENCES, LINKS, PROPERTIES, SEEN, SENT};
 use crate::{Channels, Effect, inbox};
 
 /// How long a booking is remembered after its last night, and a corrected difference is shown.
 const KEPT_DAYS: i32 = 7;
-/// A difference that returns so often is reported to the operator.
-const PERSISTENT_TIMES: u32 = 3;
 /// The failures after which the pause stops doubling.
 const QUICK_RETRIES: u32 = 5;
 
@@ -36,18 +36,20 @@ pub(crate) fn announce(turn: &mut Turn<'_, Channels>, request: AnnounceWrite) ->
 }
 
 pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, Exchanged { hotel, exchange, report }: Exchanged) {
-    let Some(link) = turn.get(&LINKS, &hotel) else { return };
+    let Some(mut link) = turn.get(&LINKS, &hotel) else { return };
     let Some(running) = link.running.clone().filter(|one| one.id == exchange) else { return };
+    budget::record(&mut link, &report, &running, turn.now());
     let ExchangeReport {
         credential,
         properties,
-        credits,
         failure,
         today,
         currency,
         poll,
         rooms,
         writes_ended,
+        preview,
+        ..
     } = *report;
     let now = turn.now();
     let was_comparing = link.is_comparing();
@@ -57,62 +59,75 @@ pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, Exchanged { hotel, exchan
 
     record.link.today = today.or(record.link.today);
     record.link.currency = currency.or(record.link.currency);
-    record.link.credits = credits.or(record.link.credits);
     if let Some(credential) = credential {
         record.credential(credential);
     }
     if let Some(properties) = properties {
         record.turn.put(&PROPERTIES, &hotel, &properties);
-        (record.link.reads_properties, record.link.is_verified, record.link.routine_at) = (false, true, now);
+        record.link.reading.preview = preview;
+        (record.link.comparison.reads_properties, record.link.access.is_verified, record.link.routine_at) =
+            (false, true, now);
     }
+    let rewritten = rooms.iter().filter(|one| !one.sent.is_empty()).map(|one| one.room.clone()).collect();
     rooms.into_iter().for_each(|room| record.room(room, &running.written));
     if let Some(poll) = poll {
         record.poll(poll);
     }
 
     let Record { turn, mut link, mut differences, .. } = record;
+    misses::review(turn, hotel, &mut link, &mut differences, rewritten);
     schedule::end(&mut link, writes_ended, now);
     match failure {
         Some((kind, detail)) => fail(&mut link, kind, detail, now),
         // Only a routine exchange tries every step.
-        None if running.steps.is_routine => (link.failure, link.failures) = (None, 0),
+        None if running.steps.is_routine => (link.health.failure, link.health.failures) = (None, 0),
         None => {}
     }
     if has_succeeded {
-        link.exchanged_at = Some(now);
+        link.health.exchanged_at = Some(now);
     }
     if was_comparing && !link.is_comparing() {
-        link.compared_at = Some(now);
+        link.comparison.ended_at = Some(now);
     }
     differences.retain(|one| !one.is_corrected || one.at.plus_secs(i64::from(KEPT_DAYS) * 86_400) > now);
     differences.sort_by_key(|one| (one.is_corrected, Reverse(one.at)));
     let omitted =
         differences.drain(DIFFERENCES_MAX.min(differences.len())..).filter(|one| one.at == now).count();
-    link.differences_omitted = link.differences_omitted.saturating_add(omitted as u32);
+    link.comparison.differences_omitted = link.comparison.differences_omitted.saturating_add(omitted as u32);
     if differences != before {
         turn.put(&DIFFERENCES, &hotel, &differences);
     }
-    link.has_persistent_difference = differences
-        .iter()
-        .any(|one| is_of_calendar(one) && !one.is_corrected && one.times >= PERSISTENT_TIMES);
+    link.health.has_persistent_difference = differences.iter().any(|one| misses::open_cause(one).is_some());
+    configure::end_closing(turn, hotel, &mut link, &differences);
     schedule::advance(turn, hotel, &mut link);
 }
 
 fn fail(link: &mut Link, kind: FailureKind, detail: String, now: Timestamp) {
-    let since =
-        link.failure.as_ref().filter(|failure| failure.kind == kind).map_or(now, |failure| failure.since);
-    link.failure = Some(ConnectionFailure { kind, detail, since });
+    let since = link
+        .health
+        .failure
+        .as_ref()
+        .filter(|failure| failure.kind == kind)
+        .map_or(now, |failure| failure.since);
+    link.health.failure = Some(ConnectionFailure { kind, detail, since });
+    // The second way to remove a price may be the reason.
+    link.sending.removes_once |= kind == FailureKind::Rejected;
     match kind {
-        FailureKind::CodeRefused => link.code = None,
+        FailureKind::CodeRefused => link.access.code = None,
         // The rest of the mapping is sent as usual.
-        FailureKind::MappingOutdated => link.failures = 0,
+        FailureKind::MappingOutdated => link.health.failures = 0,
         _ => {
-            link.failures = link.failures.saturating_add(1);
+            link.health.failures = link.health.failures.saturating_add(1);
             let needs_staff = matches!(kind, FailureKind::Unauthorized | FailureKind::MissingScopes);
             link.routine_at = if since.plus_secs(RETRY_SECS_MAX) <= now && (needs_staff || !link.is_on) {
                 now.plus_secs(RETRY_SECS_MAX)
+            } else if link.health.failures < QUICK_RETRIES {
+                link.routine_at.min(now.plus_secs(1 << link.health.failures))
             } else {
-                link.routine_at.min(now.plus_secs(ROUTINE_SECS.min(1 << link.failures.min(QUICK_RETRIES))))
+                // Refused requests cost credits, which other hotels may need.
+                let is_refused = needs_staff || kind == FailureKind::Rejected;
+                let secs = if is_refused { link.share.round_secs.max(ROUTINE_SECS) } else { ROUTINE_SECS };
+                link.routine_at.min(now.plus_secs(secs))
             };
         }
     }
@@ -127,9 +142,9 @@ struct Record<'a, 'b> {
 
 impl Record<'_, '_> {
     fn credential(&mut self, credential: String) {
-        let replaced = self.link.credential.replace(credential);
-        if self.link.code.take().is_some() {
-            (self.link.is_verified, self.link.routine_at) = (false, self.turn.now());
+        let replaced = self.link.access.credential.replace(credential);
+        if self.link.access.code.take().is_some() {
+            (self.link.access.is_verified, self.link.routine_at) = (false, self.turn.now());
             if let Some(credential) = replaced {
                 let revoke = Effect::Revoke { provider: self.link.provider, credential };
                 self.turn.effect(schedule::effect_key(self.hotel), &revoke);
@@ -147,15 +162,15 @@ impl Record<'_, '_> {
             nights.extend(sent);
             self.turn.put(&SENT, &key, &nights);
         }
-        link.backlog.0.remove(&room);
-        link.backlog.0.extend(backlog.map(|nights| (room.clone(), nights)));
-        link.urgent.remove(&room);
-        link.urgent.extend(is_urgent.then(|| room.clone()));
+        link.sending.backlog.0.remove(&room);
+        link.sending.backlog.0.extend(backlog.map(|nights| (room.clone(), nights)));
+        link.sending.urgent.remove(&room);
+        link.sending.urgent.extend(is_urgent.then(|| room.clone()));
         let Some(compared) = compared else { return };
-        link.unverified.0.remove(&room);
-        link.uncompared.remove(&room);
+        link.sending.unverified.0.remove(&room);
+        link.comparison.uncompared.remove(&room);
         if backlog.is_none()
-            && link.doubted.values().chain([written]).all(|spans| spans.get(&room).is_none())
+            && link.sending.doubted.values().chain([written]).all(|spans| spans.get(&room).is_none())
             && link.retired.remove(&room)
         {
             self.turn.remove(&SENT, &key);
@@ -172,11 +187,11 @@ impl Record<'_, '_> {
                 && !unequal.iter().flatten().any(|nights| overlaps(one.nights, *nights));
             one.is_corrected = is_equal || one.nights.to < today;
             if !one.is_corrected {
-                link.unverified.add(&room, one.nights);
+                link.sending.unverified.add(&room, one.nights);
             }
         }
         for (nights, kind) in differences {
-            self.link.unverified.add(&room, nights);
+            self.link.sending.unverified.add(&room, nights);
             self.note(&room, nights, kind);
         }
     }
@@ -184,13 +199,20 @@ impl Record<'_, '_> {
     fn poll(&mut self, BookingPoll { scan, has_more, changed, unchanged }: BookingPoll) {
         let hotel = self.hotel;
         let now = self.turn.now();
-        let is_comparison =
-            matches!(scan.filter, BookingFilter::DepartingAfter(_)) && self.link.compared_at.is_some();
+        // Only the hotel's own date is kept: it may be that of a test clock.
+        self.link.reading.first_day = self.link.reading.first_day.or(self.link.today);
+        let first_day = self.link.reading.first_day.unwrap_or_else(|| self.link.today(now));
+        let dated = |booking: ChannelBooking| {
+            let departure = booking.stays.iter().map(|stay| stay.check_out).max();
+            ChannelBooking { is_history: departure.is_some_and(|day| day < first_day), ..booking }
+        };
+        let is_comparison = matches!(scan.filter, BookingFilter::DepartingAfter(_))
+            && self.link.comparison.ended_at.is_some();
         let polled_until =
-            self.link.cursor.filter(|_| is_comparison).map(|at| at.plus_secs(-ROUTINE_OVERLAP_SECS));
+            self.link.reading.cursor.filter(|_| is_comparison).map(|at| at.plus_secs(-ROUTINE_OVERLAP_SECS));
         let mut moved = Vec::new();
         for (key, seen, booking) in changed {
-            self.link.idle_pokes = 0;
+            self.link.reading.idle_pokes = 0;
             let earlier =
                 self.turn.get(&SEEN, &(hotel, key)).map(|earlier| earlier.parts).unwrap_or_default();
             moved.extend(
@@ -213,13 +235,13 @@ impl Record<'_, '_> {
             }
             self.turn.put(&SEEN, &(hotel, key), &SeenBooking { listed_at: now.max(scan.began_at), ..seen });
             if let Some(booking) = booking {
-                inbox::receive(self.turn, hotel, Origin::Connection, booking);
+                inbox::receive(self.turn, hotel, Origin::Connection, dated(booking));
             }
         }
         self.forget_availability(&moved);
         for (key, booking) in unchanged {
             if let Some(booking) = booking {
-                inbox::receive(self.turn, hotel, Origin::Connection, booking);
+                inbox::receive(self.turn, hotel, Origin::Connection, dated(booking));
             }
             if let Some(seen) = self.turn.get(&SEEN, &(hotel, key)) {
                 self.turn.put(
@@ -229,35 +251,38 @@ impl Record<'_, '_> {
                 );
             }
         }
-        self.link.scan = has_more.then_some(scan);
+        self.link.reading.scan = has_more.then_some(scan);
         if !has_more && !scan.is_disturbed {
-            self.link.cursor = match scan.filter {
-                BookingFilter::ModifiedAfter(_) => scan.remote_time.or(self.link.cursor),
+            self.link.reading.cursor = match scan.filter {
+                BookingFilter::ModifiedAfter(_) => scan.remote_time.or(self.link.reading.cursor),
                 BookingFilter::DepartingAfter(date) => {
                     self.end_listing(date, scan.began_at);
                     // Without the channel manager's time, allow for any difference between the clocks.
-                    self.link.cursor.or(scan.remote_time).or(Some(scan.began_at.plus_secs(-86_400)))
+                    self.link.reading.cursor.or(scan.remote_time).or(Some(scan.began_at.plus_secs(-86_400)))
                 }
             };
         }
-        if has_more || scan.is_disturbed || self.link.lists_bookings {
-            self.link.poll_at = Some(now);
+        if has_more || scan.is_disturbed || self.link.comparison.lists_bookings {
+            self.link.reading.poll_at = Some(now);
         }
     }
 
     /// A channel manager changes its availability by itself with each booking.
     fn forget_availability(&mut self, moved: &[(String, Nights)]) {
         let today = self.link.today(self.turn.now());
-        for room in self.link.rooms().into_iter().filter(|room| moved.iter().any(|one| one.0 == *room)) {
+        for room in self.link.rooms() {
+            let moved = moved.iter().filter(|one| self.link.share_availability(&one.0, &room));
+            let moved: Vec<_> = moved.filter_map(|one| within_horizon(one.1, today)).collect();
+            if moved.is_empty() {
+                continue;
+            }
             let key = (self.hotel, room.clone());
             let mut sent = self.turn.get(&SENT, &key).unwrap_or_default();
-            for nights in
-                moved.iter().filter(|one| one.0 == room).filter_map(|one| within_horizon(one.1, today))
-            {
+            for nights in moved {
                 sent.range_mut(nights.from..=nights.to).for_each(|(_, night)| night.available = None);
-                self.link.backlog.add(&room, nights);
-                self.link.unverified.add(&room, nights);
-                self.link.verifies_now = true;
+                self.link.sending.backlog.add(&room, nights);
+                self.link.sending.unverified.add(&room, nights);
+                self.link.sending.verifies_now = true;
             }
             self.turn.put(&SENT, &key, &sent);
         }
@@ -265,7 +290,7 @@ impl Record<'_, '_> {
 
     /// Finds the bookings that a list of all departures after `date` has lacked, and forgets past ones.
     fn end_listing(&mut self, date: Date, began_at: Timestamp) {
-        self.link.lists_bookings = false;
+        self.link.comparison.lists_bookings = false;
         self.differences.retain(|one| !matches!(one.kind, DifferenceKind::BookingGone { .. }));
         for (key, seen) in self.turn.scan(&SEEN, &self.hotel, usize::MAX) {
             let Some(nights) = nights_of(&seen) else { continue };

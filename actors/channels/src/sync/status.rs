@@ -9,7 +9,7 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use crate::access;
-use crate::link::{Link, within_horizon};
+use crate::link::{Access, Link, within_horizon};
 use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, SENT};
 
 /// The most hotels that the cluster's status names.
@@ -19,6 +19,10 @@ pub(crate) fn get(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Result
     access::require(caller, hotel, CONNECTIONS_WRITE)?;
     let link = view.get(&LINKS, &hotel).ok_or(Refusal::NoConnection)?;
     Ok(describe(hotel, link, view.get(&PROPERTIES, &hotel), view.get(&DIFFERENCES, &hotel), view.now()))
+}
+
+pub(crate) fn webhook_serial(view: &View<'_>, hotel: HotelId) -> Result<u32, Refusal> {
+    view.get(&LINKS, &hotel).map(|link| link.webhook_serial).ok_or(Refusal::NoConnection)
 }
 
 pub(crate) fn is_final(_: &Query, answer: &Answer) -> bool {
@@ -69,35 +73,40 @@ pub(super) fn describe(
     now: Timestamp,
 ) -> Box<Connection> {
     let lacks_rights = link
+        .health
         .failure
         .as_ref()
         .is_some_and(|one| matches!(one.kind, FailureKind::MissingScopes | FailureKind::Unauthorized));
-    let state = match &link {
-        Link { code: Some(_), .. } => ConnectionState::Connecting,
-        Link { credential: None, .. } => ConnectionState::NeedsCode,
-        Link { is_verified: false, .. } if lacks_rights => ConnectionState::NeedsCode,
-        Link { is_verified: false, .. } => ConnectionState::Connecting,
-        Link { is_on: true, .. } => ConnectionState::On,
-        Link { is_on: false, .. } => ConnectionState::Off,
+    let state = match &link.access {
+        Access { code: Some(_), .. } => ConnectionState::Connecting,
+        Access { credential: None, .. } => ConnectionState::NeedsCode,
+        Access { is_verified: false, .. } if lacks_rights => ConnectionState::NeedsCode,
+        Access { is_verified: false, .. } => ConnectionState::Connecting,
+        _ if link.is_on => ConnectionState::On,
+        _ => ConnectionState::Off,
     };
-    link.backlog.add_all(&link.changed);
-    let backlog = link.backlog.0.values().filter_map(|nights| within_horizon(*nights, link.today(now)));
+    link.sending.backlog.add_all(&link.sending.changed);
+    let backlog =
+        link.sending.backlog.0.values().filter_map(|nights| within_horizon(*nights, link.today(now)));
     let backlog_nights = backlog.map(|nights| nights.to.0.abs_diff(nights.from.0) + 1).sum();
     Box::new(Connection {
         hotel,
         provider: link.provider,
         version: link.version,
         state,
+        is_closing: link.is_closing,
+        webhook_serial: link.webhook_serial,
         properties: properties.unwrap_or_default(),
-        exchanged_at: link.exchanged_at,
-        compared_at: link.compared_at,
-        is_reading: link.reads_properties && state != ConnectionState::NeedsCode,
+        exchanged_at: link.health.exchanged_at,
+        compared_at: link.comparison.ended_at,
+        is_reading: link.comparison.reads_properties && state != ConnectionState::NeedsCode,
         is_comparing: link.is_comparing(),
         backlog_nights: if link.is_on { backlog_nights } else { 0 },
-        credits: link.credits.filter(|credits| credits.resets_at > now),
+        credits: link.share.credits.filter(|credits| credits.resets_at > now),
+        preview: link.reading.preview.filter(|_| state == ConnectionState::Off),
         mapping: link.mapping,
-        failure: link.failure,
+        failure: link.health.failure,
         differences: differences.unwrap_or_default(),
-        differences_omitted: link.differences_omitted,
+        differences_omitted: link.comparison.differences_omitted,
     })
 }
