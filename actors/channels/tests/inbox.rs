@@ -2,8 +2,9 @@
 
 use channels::Channels;
 use contracts::channels::{
-    BookingApplied, BookingOutcome, ChannelBooking, ChannelMessage, DeliverBooking, Delivery, EraseMessages,
-    FindGuestMessages, ListMessages, MessageStatus, Problem, Refusal, Resolution, ResolveMessage, Side,
+    BookingApplied, BookingOutcome, ChannelBooking, ChannelMessage, ChannelStatus, DeliverBooking, Delivery,
+    EraseMessages, FindGuestMessages, ListMessages, MessageStatus, Problem, Refusal, Resolution,
+    ResolveMessage, Side,
 };
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{ApplyChannelBooking, Command, Guest, Reservations};
@@ -30,16 +31,8 @@ fn deliver(bench: &Bench<Channels>, sender: &str, id: &str, revision: u64) -> Re
         channel: "portal".into(),
         id: id.into(),
         revision,
-        is_cancelled: false,
         guest: Guest { name: "Ann".into(), email: Some("ann@example.org".into()), phone: None },
-        country: None,
-        requests: None,
-        stays: Vec::new(),
-        cancellation_fee: None,
-        commission: None,
-        collected: None,
-        payment: Default::default(),
-        tourist_tax: Default::default(),
+        ..ChannelBooking::default()
     };
     bench.advance_secs(1);
     bench.call(&caller(sender, scope::CHANNEL_WRITE), DeliverBooking { hotel: HOTEL, booking, expect: None })
@@ -111,6 +104,24 @@ fn a_mapped_room_holds_for_later_revisions() {
         (deliver(&bench, "own", "A", 2), bench.sent::<Reservations>().len()),
         (Ok(Delivery::Repeated), 1)
     );
+}
+
+#[test]
+fn a_request_ends_with_its_dates_and_only_its_direct_cancellation_leaves_nothing() {
+    use ChannelStatus::{Cancelled, Confirmed, Requested};
+    let bench = Bench::new(Channels);
+    let deliver = |revision, status| {
+        let booking = ChannelBooking { id: "A".into(), revision, status, ..ChannelBooking::default() };
+        let request = DeliverBooking { hotel: HOTEL, booking, expect: None };
+        bench.call(&caller("own", scope::CHANNEL_WRITE), request).unwrap();
+        answer(&bench);
+        list(&bench, None)[0].decisions.was_only_requested
+    };
+    assert_eq!([deliver(1, Requested), deliver(2, Cancelled), deliver(3, Cancelled)], [true; 3]);
+    assert_eq!([deliver(4, Confirmed), deliver(5, Cancelled), deliver(6, Requested)], [false, false, true]);
+    bench.advance_secs(86_401);
+    assert_eq!(list(&bench, Some(MessageStatus::Dismissed)).len(), 1);
+    assert!(matches!(bench.sent::<Reservations>()[..], [Command::DismissChannelBooking(_)]));
 }
 
 #[test]

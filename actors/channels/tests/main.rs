@@ -1,3 +1,4 @@
 //! Tests at the command boundary.
+mod feed_markers;
 mod feeds;
 mod inbox;

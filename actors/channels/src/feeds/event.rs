@@ -1,5 +1,7 @@
 //! The nights of one event. `calcard` reads its time zones, its duration and its repeats.
 
+use std::ops::RangeInclusive;
+
 use calcard::common::PartialDateTime;
 use calcard::common::timezone::{Tz, TzTimestamp as _};
 use calcard::icalendar::dates::TimeOrDelta;
@@ -16,10 +18,24 @@ const DAY_SECS: i64 = 86_400;
 const OCCURRENCES_MAX: usize = 20_000;
 /// The most days, weeks, months and positions that a rule lists.
 const RULE_VALUES_MAX: usize = 64;
+/// From 05:00 to 13:00, in seconds. An earlier time can be the midnight of another zone.
+const MORNING_SECS: RangeInclusive<i64> = 18_000..=46_800;
 
-/// Its nights within a window at a hotel, and whether all its dates were understood. An occurrence closes the nights from the local
-/// date of its start to before that of its end, and at least one. A time without a known zone is the hotel's.
-pub(super) fn nights(lines: &str, hotel: &TimeZone, window: Nights) -> Option<(NightSet, bool)> {
+/// The dates of an event.
+#[derive(Default)]
+pub(super) struct Dates {
+    pub nights: NightSet,
+    /// All its dates were understood.
+    pub is_whole: bool,
+    /// It occurs once, and ends by the next midnight.
+    pub is_short: bool,
+    /// It states an end, and each occurrence lies within one morning.
+    pub is_in_morning: bool,
+}
+
+/// Its dates within a window at a hotel. An occurrence has the nights from the local date of its start to before that of its end, and
+/// at least one. A time without a known zone is the hotel's.
+pub(super) fn dates(lines: &str, hotel: &TimeZone, window: Nights) -> Option<Dates> {
     let mut calendar =
         ICalendar::parse(format!("BEGIN:VCALENDAR\nBEGIN:VEVENT\n{lines}END:VEVENT\nEND:VCALENDAR\n"))
             .ok()?;
@@ -34,6 +50,7 @@ pub(super) fn nights(lines: &str, hotel: &TimeZone, window: Nights) -> Option<(N
     if event.has_property(&Property::Dtend) {
         event.entries.retain(|entry| entry.name != Property::Duration);
     }
+    let mut is_in_morning = event.has_property(&Property::Dtend) || event.has_property(&Property::Duration);
     let entry = event.property(&Property::Dtstart)?;
     let start = entry.values.first()?.as_partial_date_time()?.to_date_time()?;
     // The library repeats an event in this zone.
@@ -51,6 +68,7 @@ pub(super) fn nights(lines: &str, hotel: &TimeZone, window: Nights) -> Option<(N
     }
     let expanded = calendar.expand_dates(zone, OCCURRENCES_MAX);
     is_whole &= expanded.errors.is_empty() && expanded.events.len() < OCCURRENCES_MAX;
+    let mut is_short = expanded.events.len() == 1;
     let mut periods = Vec::new();
     for occurrence in &expanded.events {
         let start = local_secs(occurrence.start.timestamp(), occurrence.start.timezone(), hotel);
@@ -61,12 +79,15 @@ pub(super) fn nights(lines: &str, hotel: &TimeZone, window: Nights) -> Option<(N
         if end < start {
             return None;
         }
+        let midnight = start - start.rem_euclid(DAY_SECS);
+        is_short &= end - midnight <= DAY_SECS;
+        is_in_morning &= [start, end].iter().all(|secs| MORNING_SECS.contains(&(secs - midnight)));
         let days = (i64::from(window.from.0 - 1), i64::from(window.to.0 + 1));
         let [from, until] =
             [start, end].map(|secs| Date(secs.div_euclid(DAY_SECS).clamp(days.0, days.1) as i32));
         periods.push(Nights { from, to: until.plus_days(-1).max(from) });
     }
-    Some((NightSet::of(periods).within(window), is_whole))
+    Some(Dates { nights: NightSet::of(periods).within(window), is_whole, is_short, is_in_morning })
 }
 
 /// The time at the hotel, as seconds since 1970-01-01 there.

@@ -10,7 +10,7 @@ use contracts::channels::{
     BookingApplied, BookingOutcome, ChannelBooking, ChannelMessage, Decisions, DeliverBooking, Delivery,
     MessageStatus, Origin, Refusal, booking_key,
 };
-use contracts::reservations::ApplyChannelBooking;
+use contracts::reservations::{ApplyChannelBooking, DismissChannelBooking};
 use contracts::{scope, staff_may};
 use domain::{ChannelMessageId, HotelId};
 use group::{Turn, View};
@@ -69,9 +69,16 @@ pub(crate) fn receive(
                 let is_due =
                     origin != Origin::Connection || turn.now() >= known.sent_at.plus_secs(REPEAT_SECS);
                 // A recovery of `reservations` may have lost it. Otherwise it changes nothing there.
-                if is_due && digest == known.digest && known.message.status == MessageStatus::Applied {
-                    known.message.booking = booking;
-                    send(turn, known, None);
+                if is_due && digest == known.digest {
+                    match known.message.status {
+                        MessageStatus::Applied => {
+                            known.message.booking = booking;
+                            send(turn, known, None);
+                        }
+                        // Its rooms are held there. The stored booking stays, because it may have been erased.
+                        MessageStatus::NeedsStaff if origin == Origin::Connection => send(turn, known, None),
+                        _ => {}
+                    }
                 }
                 return Delivery::Repeated;
             }
@@ -80,6 +87,8 @@ pub(crate) fn receive(
         reservation = known.message.outcome.reservation;
         decisions = Decisions { side: None, ..known.message.decisions };
     }
+    decisions.was_only_requested =
+        booking.is_request() || (decisions.was_only_requested && booking.is_cancelled());
     let message = ChannelMessage {
         id: ChannelMessageId(turn.fresh_id(hotel.slot())),
         hotel,
@@ -90,7 +99,7 @@ pub(crate) fn receive(
         decisions,
         outcome: BookingOutcome { reservation, ..BookingOutcome::default() },
     };
-    turn.schedule(turn.now().plus_secs(KEPT_SECS), Timer::RemoveMessage(hotel, message.id));
+    turn.schedule(next_look(turn.now(), &message), Timer::RemoveMessage(hotel, message.id));
     send(turn, StoredMessage { message, owner, digest, sent_at: turn.now() }, None);
     Delivery::Stored
 }
@@ -119,11 +128,36 @@ pub(crate) fn applied(turn: &mut Turn<'_, Channels>, event: BookingApplied) {
     write(turn, stored);
 }
 
-/// Removes a message that is no longer needed, or looks again later.
+/// Closes a message that waits, and releases the rooms that it holds.
+fn dismiss(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage) {
+    let hotel = stored.message.hotel;
+    let channel = stored.message.booking.channel.clone();
+    let id = stored.message.booking.id.clone();
+    turn.emit(hotel.0, DismissChannelBooking { hotel, channel, id });
+    stored.message.status = MessageStatus::Dismissed;
+    write(turn, stored);
+}
+
+/// The end of an open request: the day after its departure.
+fn expires_at(message: &ChannelMessage) -> Option<Timestamp> {
+    (message.status.is_open() && message.booking.is_request()).then(|| over_at(message).plus_secs(DAY_SECS))
+}
+
+fn next_look(now: Timestamp, message: &ChannelMessage) -> Timestamp {
+    let latest = now.plus_secs(KEPT_SECS);
+    expires_at(message).map_or(latest, |at| at.clamp(now.plus_secs(REPEAT_SECS), latest))
+}
+
+/// Removes a message that is no longer needed, or looks again later. A request whose dates have passed is dismissed.
 pub(crate) fn remove_if_over(turn: &mut Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) {
-    let Some(StoredMessage { message, .. }) = find(turn, hotel, id) else { return };
+    let Some(stored) = find(turn, hotel, id) else { return };
+    let message = stored.message.clone();
+    if message.status == MessageStatus::NeedsStaff && expires_at(&message).is_some_and(|at| at <= turn.now())
+    {
+        dismiss(turn, stored);
+    }
     if message.status.is_open() || turn.now() < over_at(&message).plus_secs(KEPT_SECS) {
-        return turn.schedule(turn.now().plus_secs(KEPT_SECS), Timer::RemoveMessage(hotel, id));
+        return turn.schedule(next_look(turn.now(), &message), Timer::RemoveMessage(hotel, id));
     }
     turn.remove(&MESSAGES, &key(hotel, &message.booking));
 }

@@ -1,16 +1,20 @@
 //! Staff answers a problem of a message.
 
-use contracts::channels::{CHANNEL_STAYS_MAX, MessageStatus, Problem, Refusal, Resolution, ResolveMessage};
-use contracts::reservations::DismissChannelBooking;
+use contracts::channels::{
+    CHANNEL_STAYS_MAX, ChannelAmounts, MessageStatus, Problem, Refusal, Resolution, ResolveMessage,
+};
 use contracts::scope;
 use group::Turn;
 
-use super::{find, send, write};
+use super::{dismiss, find, send};
 use crate::{Channels, access};
 
 pub(crate) fn resolve(turn: &mut Turn<'_, Channels>, request: ResolveMessage) -> Result<(), Refusal> {
     let ResolveMessage { hotel, message, resolution } = request;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    if matches!(&resolution, Resolution::Accept(entered) if **entered != ChannelAmounts::default()) {
+        access::require(turn.caller(), hotel, scope::REFUNDS_WRITE)?;
+    }
     let mut stored = find(turn, hotel, message).ok_or(Refusal::NoSuchMessage)?;
     let message = &mut stored.message;
     let is_answer = message.outcome.problems.iter().any(|problem| answers(&resolution, problem));
@@ -27,12 +31,12 @@ pub(crate) fn resolve(turn: &mut Turn<'_, Channels>, request: ResolveMessage) ->
         }
         Resolution::SetRate(rate) => decisions.rates.push(rate),
         Resolution::Pick(side) => decisions.side = Some(side),
+        Resolution::Accept(entered) => {
+            decisions.acceptance = Some(Box::new(message.booking.acceptance(&entered)));
+        }
+        Resolution::Pair { reservation, is_same } => decisions.pairs.push((reservation, is_same)),
         Resolution::Dismiss => {
-            let channel = message.booking.channel.clone();
-            let id = message.booking.id.clone();
-            turn.emit(hotel.0, DismissChannelBooking { hotel, channel, id });
-            message.status = MessageStatus::Dismissed;
-            write(turn, stored);
+            dismiss(turn, stored);
             return Ok(());
         }
     }
@@ -49,7 +53,12 @@ fn answers(resolution: &Resolution, problem: &Problem) -> bool {
                 && rate.from.amount > 0
                 && rate.to.amount > 0
         }
-        (Resolution::Pick(_), Problem::Clash(_)) | (Resolution::Dismiss, _) => true,
+        (Resolution::Pair { reservation, .. }, Problem::Resembles { reservation: asked, .. }) => {
+            reservation == asked
+        }
+        (Resolution::Pick(_), Problem::Clash(_))
+        | (Resolution::Accept(_), Problem::NotUnderstood)
+        | (Resolution::Dismiss, _) => true,
         _ => false,
     }
 }

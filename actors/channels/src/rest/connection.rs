@@ -5,7 +5,8 @@ mod status;
 
 use api_types::{Creation, expected_version, id_in_path, scope};
 use contracts::channels::{
-    CompareConnection, Connection, Disconnect, GetConnection, PokeConnection, Refusal, UpdateConnection,
+    CloseConnection, CompareConnection, Connection, Disconnect, GetConnection, GetWebhookSerial,
+    PokeConnection, Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::reservations::{self, GetManagedHotel};
 use domain::{Hotel, HotelId};
@@ -112,6 +113,47 @@ impl Api {
         Ok(self.shown(*self.shared.call(&call, request).await?))
     }
 
+    /// Close the rooms and switch off
+    ///
+    /// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
+    /// that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection/close",
+        method = "post",
+        operation_id = "closeChannelConnection"
+    )]
+    async fn close(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<WithETag<ChannelConnection>, ApiError> {
+        let request =
+            CloseConnection { hotel: id_in_path(&hotel_id)?, expect: expected_version(if_match.0.as_ref())? };
+        Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
+    }
+
+    /// Replace the key of the channel manager's webhook
+    ///
+    /// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
+    #[oai(
+        path = "/properties/:hotel_id/channel-connection/replace-webhook-key",
+        method = "post",
+        operation_id = "replaceChannelWebhookKey"
+    )]
+    async fn replace_webhook_key(
+        &self,
+        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<WithETag<ChannelConnection>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let request = ReplaceWebhookKey { hotel: id_in_path(&hotel_id)?, expect };
+        Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
+    }
+
     /// Disconnect the channel manager
     ///
     /// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
@@ -162,7 +204,8 @@ impl Api {
         };
         let from = from.0.map(api_types::contract_date);
         let rooms = connection::preview(&self.shared.client, &call, &hotel, (property, &mapping), from).await;
-        Ok(Json(ChannelPreview::new(&hotel, &mapping, rooms.map_err(unknown_hotel)?)))
+        let bookings = connection::preview_bookings(&self.shared.client, &call, &stored).await;
+        Ok(Json(ChannelPreview::new(&hotel, &mapping, rooms.map_err(unknown_hotel)?, bookings)))
     }
 
     /// Compare with the channel manager now
@@ -200,12 +243,15 @@ impl Api {
         _body: Vec<u8>,
     ) -> Result<NoContent, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        if !connection::is_webhook_key(&self.shared.webhooks, hotel, &key.0) {
-            return Err(ApiError::not_found("There is no webhook at this address."));
-        }
+        let unknown = || ApiError::not_found("There is no webhook at this address.");
+        let serial = connection::webhook_serial(&self.shared.webhooks, hotel, &key.0).ok_or_else(unknown)?;
         let token = self.shared.credentials.service_token("channels", None).await;
         let token = token.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
-        self.shared.call(&Call { token: Some(token), ..caller.call() }, PokeConnection { hotel }).await?;
+        let call = Call { token: Some(token), ..caller.call() };
+        if self.shared.call(&call, GetWebhookSerial { hotel }).await? != serial {
+            return Err(unknown());
+        }
+        self.shared.call(&call, PokeConnection { hotel }).await?;
         Ok(NoContent)
     }
 }
@@ -216,8 +262,7 @@ impl Api {
     }
 
     fn shown(&self, stored: Connection) -> WithETag<ChannelConnection> {
-        let webhook_url =
-            connection::webhook_url(&self.shared.public_url, &self.shared.webhooks, stored.hotel);
+        let webhook_url = connection::webhook_url(&self.shared.public_url, &self.shared.webhooks, &stored);
         WithETag::new(stored.version.into(), ChannelConnection::new(stored, webhook_url))
     }
 }

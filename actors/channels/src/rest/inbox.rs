@@ -1,6 +1,6 @@
 //! The inbox, for staff. Messages are delivered through the API of `reservations`, whose response is a reservation.
 
-use api_types::channel_message::{ChannelMessage, ChannelMessageStatus};
+use api_types::channel_message::{ChannelAmounts, ChannelMessage, ChannelMessageStatus};
 use api_types::{Money, scope};
 use contracts::channels::{ExchangeRate, GetMessage, ListMessages, Resolution, ResolveMessage, Side};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
@@ -17,6 +17,7 @@ pub(super) struct Api {
 #[derive(Object)]
 struct ChannelMessageResolve {
     /// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+    /// `accept` answers its `doubts`; an unknown status then counts as confirmed.
     action: ChannelMessageAction,
     /// For `map_room`: that of the problem.
     #[oai(validator(max_length = 100))]
@@ -28,6 +29,11 @@ struct ChannelMessageResolve {
     channel_price: Option<Money>,
     /// For `set_rate`: its value in the property's currency.
     hotel_price: Option<Money>,
+    /// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
+    amounts: Option<ChannelAmounts>,
+    /// For `same_booking` and `other_booking`: that of the problem.
+    #[oai(validator(max_length = 30))]
+    reservation_id: Option<String>,
 }
 
 /// A way to resolve a message.
@@ -39,6 +45,9 @@ enum ChannelMessageAction {
     SetRate,
     KeepDesk,
     TakeChannel,
+    Accept,
+    SameBooking,
+    OtherBooking,
 }
 
 impl ChannelMessageResolve {
@@ -60,6 +69,16 @@ impl ChannelMessageResolve {
             }),
             ChannelMessageAction::KeepDesk => Resolution::Pick(Side::Desk),
             ChannelMessageAction::TakeChannel => Resolution::Pick(Side::Portal),
+            ChannelMessageAction::SameBooking | ChannelMessageAction::OtherBooking => Resolution::Pair {
+                reservation: api_types::id_in_body(
+                    &self.reservation_id.ok_or_else(|| missing("/reservation_id"))?,
+                    "/reservation_id",
+                )?,
+                is_same: matches!(self.action, ChannelMessageAction::SameBooking),
+            },
+            ChannelMessageAction::Accept => Resolution::Accept(Box::new(
+                self.amounts.map(ChannelAmounts::into_contract).transpose()?.unwrap_or_default(),
+            )),
         })
     }
 }

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::channels::{RemotePrice, RemoteRoom, RoomMapping};
-use contracts::reservations::{Ari, AriPlan, AriRate, InexpressibleRule};
-use domain::{Currency, Date, DayRestrictions, StayDates};
+use contracts::channels::{RemotePrice, RemoteProperty, RemoteRoom, RoomMapping};
+use contracts::reservations::{Ari, AriPlan, AriRate, InexpressibleRule, Nights};
+use domain::{Currency, Date, DayRestrictions, RoomTypeId, StayDates};
 
 const STAY_MAX: u16 = StayDates::NIGHTS_MAX as u16;
 
@@ -43,6 +43,10 @@ pub enum Note {
     OtherCurrency,
     /// The room has only so many units there, and no more are offered.
     FewerUnits { units: u32 },
+    /// So many rooms there have this room type, and share its free rooms.
+    Shared { rooms: u32 },
+    /// The room's own minimum or maximum stay there is stricter than that of some nights.
+    StayLimits,
     /// The room takes more guests there than here.
     SleepsMore { sleeps: u8 },
     /// The minimum and maximum stay of each night apply there, so fewer stays are sold.
@@ -59,12 +63,69 @@ pub enum Note {
     Rule(InexpressibleRule),
 }
 
+/// The rooms at a channel manager that have one room type, often one for each door.
+///
+/// Together they offer no more than the hotel has free. With three doors, a booking in the first and one room free here, the second is
+/// offered and the third is not. The order is the same on each night, so that a stay finds one door for all its nights.
+#[derive(Debug, Default)]
+pub struct Doors<'a> {
+    rooms: Vec<&'a RemoteRoom>,
+    /// The units that bookings there take, by position in `rooms` and night.
+    booked: BTreeMap<(usize, Date), u32>,
+}
+
+impl<'a> Doors<'a> {
+    pub fn new(property: &'a RemoteProperty, mapped: &[RoomMapping], room_type: RoomTypeId) -> Self {
+        let rooms = mapped.iter().filter(|one| one.room_type == room_type);
+        Self { rooms: rooms.filter_map(|one| property.room(&one.room)).collect(), booked: BTreeMap::new() }
+    }
+
+    pub fn are_several(&self) -> bool {
+        self.rooms.len() > 1
+    }
+
+    /// Notes a booking at the channel manager.
+    pub fn book(&mut self, room: &str, nights: Nights, units: u32) {
+        if let Some(at) = self.rooms.iter().position(|one| one.id == room) {
+            nights.each().for_each(|date| *self.booked.entry((at, date)).or_default() += units);
+        }
+    }
+
+    /// The part of the hotel's `available` rooms that `room` offers.
+    fn share(&self, room: &RemoteRoom, date: Date, mut available: u32) -> u32 {
+        if !self.are_several() {
+            return available.min(room.units.unwrap_or(u32::MAX));
+        }
+        for (at, door) in self.rooms.iter().enumerate() {
+            let booked = self.booked.get(&(at, date)).copied().unwrap_or(0);
+            let share = available.min(door.units.unwrap_or(1).saturating_sub(booked));
+            if door.id == room.id {
+                return share;
+            }
+            available -= share;
+        }
+        0
+    }
+}
+
+/// A night that is not for sale in any way.
+pub fn closed(room: &RemoteRoom, date: Date) -> ChannelNight {
+    let (min_stay, max_stay) = stay_limits(room);
+    ChannelNight { date, available: 0, rates: NightRates { min_stay, max_stay, ..NightRates::default() } }
+}
+
+/// The loosest minimum and maximum stay that the room's calendar takes.
+fn stay_limits(room: &RemoteRoom) -> (u16, u16) {
+    (room.min_stay.unwrap_or(1), room.max_stay.unwrap_or(STAY_MAX).min(STAY_MAX))
+}
+
 /// Projects all nights of `ari` but the last, which only serves as a day of departure. `currency` is that of the remote property.
 pub fn project(
     ari: &Ari,
     currency: Option<Currency>,
     room: &RemoteRoom,
     mapping: &RoomMapping,
+    doors: &Doors<'_>,
 ) -> Projection {
     let mut notes = Vec::new();
     let mut rates = Vec::new();
@@ -81,16 +142,26 @@ pub fn project(
         rates.clear();
         notes.push(Note::OtherCurrency);
     }
-    let units = room.units.unwrap_or(u32::MAX);
-    let night = |at: usize| ChannelNight {
-        date: ari.from.plus_days(i32::try_from(at).unwrap_or_default()),
-        available: i32::try_from(ari.nights[at].available.min(units)).unwrap_or(i32::MAX),
-        rates: night_rates(room, &mut rates, at),
+    let night = |at: usize| {
+        let date = ari.from.plus_days(i32::try_from(at).unwrap_or_default());
+        let available = i32::try_from(doors.share(room, date, ari.nights[at].available)).unwrap_or(i32::MAX);
+        ChannelNight { date, available, rates: night_rates(room, &mut rates, at) }
     };
     let nights: Vec<_> = (0..ari.nights.len().saturating_sub(1)).map(night).collect();
 
-    if ari.nights.iter().any(|night| night.available > units) {
+    let units = room.units.unwrap_or(u32::MAX);
+    if doors.are_several() {
+        notes.push(Note::Shared { rooms: doors.rooms.len() as u32 });
+    } else if ari.nights.iter().any(|night| night.available > units) {
         notes.push(Note::FewerUnits { units });
+    }
+    let (min_stay, max_stay) = stay_limits(room);
+    let mut days = rates.iter().flat_map(|rate| &rate.plan.nights).map(|night| night.restrictions);
+    if days.any(|day| {
+        u16::from(day.min_stay.max(1)) < min_stay
+            || day.max_stay.map_or(STAY_MAX, u16::from).min(STAY_MAX) > max_stay
+    }) {
+        notes.push(Note::StayLimits);
     }
     let ours = ari.plans.first().and_then(|plan| plan.nights.first()).map(|night| night.amounts.len());
     let more = room.sleeps.filter(|theirs| ours.is_some_and(|ours| usize::from(*theirs) > ours));
@@ -129,9 +200,10 @@ fn night_rates(room: &RemoteRoom, rates: &mut [Rate<'_>], at: usize) -> NightRat
     let on = |at: usize| rates.iter().map(move |rate| rate.plan.nights[at].restrictions);
     let bars_departure = |at| !rates.is_empty() && on(at).all(|day| day.closed_to_departure);
     let arrivals = || on(at).filter(|day| !day.closed && !day.closed_to_arrival);
+    let (min_stay, max_stay) = stay_limits(room);
     let mut night = NightRates {
-        min_stay: arrivals().map(|day| u16::from(day.min_stay)).min().unwrap_or(1).max(1),
-        max_stay: arrivals().map(longest).max().unwrap_or(STAY_MAX),
+        min_stay: arrivals().map(|day| u16::from(day.min_stay)).min().unwrap_or(1).max(min_stay),
+        max_stay: arrivals().map(longest).max().unwrap_or(STAY_MAX).min(max_stay),
         closed_to_arrival: arrivals().next().is_none() && on(at).any(|day| !day.closed),
         closed_to_departure: bars_departure(at),
         prices: BTreeMap::new(),
@@ -184,7 +256,7 @@ fn amount(room: &RemoteRoom, price: &RemotePrice, night: &AriRate) -> Option<(i6
 mod tests {
     use contracts::channels::RateMapping;
     use contracts::reservations::AriNight;
-    use domain::{RatePlanId, RoomTypeId};
+    use domain::RatePlanId;
 
     use super::*;
 
@@ -205,7 +277,7 @@ mod tests {
             room.prices.push(RemotePrice { id: id.to_string(), ..price.clone() });
             mapping.rates.push(RateMapping { price: id.to_string(), rate_plan: RatePlanId(id) });
         }
-        project(&ari, currency.parse().ok(), &room, &mapping)
+        project(&ari, currency.parse().ok(), &room, &mapping, &Doors::default())
     }
 
     #[test]

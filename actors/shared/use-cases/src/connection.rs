@@ -3,16 +3,16 @@
 pub mod suggestions;
 
 use contracts::channels::{
-    Connect, Connection, GetConnection, Mapping, Provider, Refusal, RemoteProperty, RemoteRoom, RoomMapping,
-    SENT_NIGHTS,
+    Connect, Connection, ConnectionState, GetConnection, Mapping, Provider, Refusal, RemoteProperty,
+    RemoteRoom, RoomMapping, SENT_NIGHTS,
 };
-use contracts::reservations::{self, GetAri, Nights};
+use contracts::reservations::{self, BookingPreview, GetAri, Nights};
 use domain::{Date, Hotel, HotelId};
 use group::{Call, Client, Failure};
 use input::{Input, Secret};
 use token::{MacKey, Seal};
 
-use crate::channel_rates::{Projection, project};
+use crate::channel_rates::{Doors, Projection, project};
 
 /// The nights in one preview.
 pub const PREVIEW_NIGHTS: i32 = 14;
@@ -46,19 +46,31 @@ pub async fn connect(
 }
 
 /// The address that the channel manager calls after a booking. Its key only lets a caller have bookings read sooner.
-pub fn webhook_url(public_url: &str, key: &MacKey, hotel: HotelId) -> String {
-    format!("{public_url}/v1/webhooks/channels/{hotel}?key={}", key.tag(&[&hotel.to_string()]))
+pub fn webhook_url(public_url: &str, key: &MacKey, connection: &Connection) -> String {
+    let hotel = connection.hotel.to_string();
+    let serial = connection.webhook_serial.to_string();
+    format!("{public_url}/v1/webhooks/channels/{hotel}?key={serial}.{}", key.tag(&[&hotel, &serial]))
 }
 
-/// Whether `given` is the key in the hotel's [`webhook_url`].
-pub fn is_webhook_key(key: &MacKey, hotel: HotelId, given: &str) -> bool {
-    key.verify(&[&hotel.to_string()], given)
+/// The [`Connection::webhook_serial`] of `given`, if that is or was the key in the hotel's [`webhook_url`].
+pub fn webhook_serial(key: &MacKey, hotel: HotelId, given: &str) -> Option<u32> {
+    let (serial, tag) = given.split_once('.')?;
+    serial.parse().ok().filter(|_| key.verify(&[&hotel.to_string(), serial], tag))
 }
 
 /// The mapped property, unless the channel manager no longer has it.
 pub fn mapped(connection: &Connection) -> Option<(&RemoteProperty, &Mapping)> {
     let mapping = connection.mapping.as_ref()?;
     Some((connection.properties.iter().find(|property| property.id == mapping.property)?, mapping))
+}
+
+/// What the channel manager's bookings would become. While they are being read, it waits for half of the call's time.
+pub async fn preview_bookings(client: &Client, call: &Call, stored: &Connection) -> Option<BookingPreview> {
+    if stored.is_reading && stored.state == ConnectionState::Off && stored.mapping.is_some() {
+        let request = GetConnection { hotel: stored.hotel, waits: true };
+        return client.call(&call.preliminary(), request).await.ok()?.preview;
+    }
+    stored.preview.clone()
 }
 
 /// The calendar that a room would get: some nights, and the notes on all that are sent.
@@ -90,11 +102,13 @@ pub async fn preview<'a>(
     let today = read(any.id, Date(0), 0).await?.today;
     let first = from.unwrap_or(today).clamp(today, today.plus_days(SENT_NIGHTS - PREVIEW_NIGHTS));
     let mut rooms = Vec::new();
-    for mapping in &mapping.rooms {
+    let mapped = &mapping.rooms;
+    for mapping in mapped {
         let exists = hotel.room_types.iter().any(|own| own.id == mapping.room_type);
         let Some(room) = property.room(&mapping.room).filter(|_| exists) else { continue };
         let ari = read(mapping.room_type, today, SENT_NIGHTS).await?;
-        let mut projection = project(&ari, property.currency, room, mapping);
+        let doors = Doors::new(property, mapped, mapping.room_type);
+        let mut projection = project(&ari, property.currency, room, mapping, &doors);
         projection.nights.retain(|night| (first..first.plus_days(PREVIEW_NIGHTS)).contains(&night.date));
         rooms.push(RoomPreview { room, mapping, projection });
     }

@@ -1,6 +1,7 @@
 //! The REST types of a mapping and its preview.
 
 use contracts::channels::{Mapping, RateMapping, RoomMapping};
+use contracts::reservations::{BookingPreview, DoubtfulPair};
 use domain::Hotel;
 use edge::{ApiError, Date};
 use poem_openapi::Object;
@@ -24,7 +25,7 @@ pub(super) struct ChannelMapping {
     /// One of the connection's `listings`.
     #[oai(validator(min_length = 1, max_length = 64))]
     external_id: String,
-    /// Each room and each room type at most once.
+    /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
     #[oai(validator(max_items = 100))]
     rooms: Vec<ChannelRoomMapping>,
 }
@@ -105,6 +106,52 @@ pub(super) struct ChannelPreview {
     currency: String,
     /// The mapped rooms.
     rooms: Vec<ChannelPreviewRoom>,
+    /// Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them read again.
+    #[oai(skip_serializing_if_is_none)]
+    bookings: Option<ChannelPreviewBookings>,
+}
+
+/// What the channel manager's current and future bookings will become.
+#[derive(Object)]
+struct ChannelPreviewBookings {
+    /// Those that the property does not have yet.
+    new_count: u32,
+    /// Those that it has, for example from an import. They are updated.
+    known_count: u32,
+    /// Those that resemble an import with another number. They will wait in the inbox.
+    doubtful_count: u32,
+    /// The first 200 pairs of those.
+    pairs: Vec<ChannelPreviewPair>,
+    /// Whether the channel manager has further bookings, which were not read.
+    partial: bool,
+}
+
+/// A portal's booking, and an import that may be the same.
+#[derive(Object)]
+struct ChannelPreviewPair {
+    /// The portal.
+    channel: String,
+    /// The id of the booking there.
+    external_id: String,
+    /// The imported reservation.
+    reservation_id: String,
+}
+
+impl From<BookingPreview> for ChannelPreviewBookings {
+    fn from(preview: BookingPreview) -> Self {
+        let pair = |pair: DoubtfulPair| ChannelPreviewPair {
+            channel: pair.channel,
+            external_id: pair.id,
+            reservation_id: pair.reservation.to_string(),
+        };
+        Self {
+            new_count: preview.new,
+            known_count: preview.known,
+            doubtful_count: preview.doubtful,
+            pairs: preview.pairs.into_iter().map(pair).collect(),
+            partial: preview.is_partial,
+        }
+    }
 }
 
 /// The calendar of a room at the channel manager.
@@ -150,7 +197,9 @@ struct ChannelPreviewRate {
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelPreviewNote {
-    /// Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of stay is checked on
+    /// Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and the preview
+    /// ignores their bookings), `stay_limits` (it has a stricter minimum or maximum stay of its own), `sleeps_more`,
+    /// `stay_through` (the length of stay is checked on
     /// each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the
     /// room's other rates), `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
     kind: String,
@@ -159,14 +208,24 @@ struct ChannelPreviewNote {
 }
 
 impl ChannelPreview {
-    pub fn new(hotel: &Hotel, mapping: &Mapping, rooms: Vec<RoomPreview<'_>>) -> Self {
+    pub fn new(
+        hotel: &Hotel,
+        mapping: &Mapping,
+        rooms: Vec<RoomPreview<'_>>,
+        bookings: Option<BookingPreview>,
+    ) -> Self {
         let room = |preview: RoomPreview<'_>| ChannelPreviewRoom {
             external_id: preview.room.id.clone(),
             calendar: preview.projection.nights.into_iter().map(night).collect(),
             notes: preview.projection.notes.into_iter().map(note).collect(),
         };
         let rooms = rooms.into_iter().map(room).collect();
-        Self { mapping: ChannelMapping::new(mapping), currency: hotel.currency.to_string(), rooms }
+        Self {
+            mapping: ChannelMapping::new(mapping),
+            currency: hotel.currency.to_string(),
+            rooms,
+            bookings: bookings.map(Into::into),
+        }
     }
 }
 
@@ -190,6 +249,8 @@ fn note(note: Note) -> ChannelPreviewNote {
     let (kind, external_id) = match note {
         Note::OtherCurrency => ("other_currency", None),
         Note::FewerUnits { .. } => ("fewer_units", None),
+        Note::Shared { .. } => ("shared", None),
+        Note::StayLimits => ("stay_limits", None),
         Note::SleepsMore { .. } => ("sleeps_more", None),
         Note::StayThrough => ("stay_through", None),
         Note::NotOnSale { price } => ("not_on_sale", Some(price)),

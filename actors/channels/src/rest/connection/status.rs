@@ -1,8 +1,8 @@
 //! The REST types of a connection and its status.
 
 use contracts::channels::{
-    Connection, ConnectionState, Difference, DifferenceKind, FailureKind, RemotePrice, RemoteProperty,
-    RemoteRoom,
+    Connection, ConnectionState, Difference, DifferenceKind, FailureKind, MissCause, RemotePrice,
+    RemoteProperty, RemoteRoom,
 };
 use edge::{Date, Instant};
 use poem_openapi::{Enum, Object};
@@ -17,6 +17,8 @@ pub(super) struct ChannelConnection {
     status: ChannelConnectionStatus,
     /// Whether it is on.
     active: bool,
+    /// Whether its rooms are being closed, after which it switches off.
+    closing: bool,
     /// The properties of the account at the channel manager, as they were last read.
     listings: Vec<ChannelListing>,
     /// Absent until rooms are mapped.
@@ -121,8 +123,10 @@ enum ChannelFailureKind {
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelDifference {
-    /// Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+    /// Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
     kind: String,
+    /// With `refused`: the way in which the channel manager keeps differing.
+    refusal: Option<ChannelRefusal>,
     /// When it was last found.
     found_at: Instant,
     /// The room at the channel manager.
@@ -143,11 +147,28 @@ struct ChannelDifference {
     corrected: bool,
 }
 
+/// A value that the channel manager does not accept. It is written again after growing pauses, and in each comparison.
+#[derive(Enum)]
+#[oai(rename_all = "snake_case", remote = "MissCause")]
+enum ChannelRefusal {
+    /// It offers fewer rooms, probably because of a booking or a block there, or a dependency on another room.
+    FewerRooms,
+    /// It offers more rooms than are free, probably because they are calculated from other rooms.
+    MoreRooms,
+    /// The restrictions differ, probably because the property or the room has stricter ones.
+    Restrictions,
+    /// A price differs, probably because of a minimum price, rounding or another program.
+    OtherPrice,
+    /// A closed rate keeps its price, so the whole night is closed.
+    PriceKept,
+}
+
 impl ChannelConnection {
     pub fn new(stored: Connection, webhook_url: String) -> Self {
         Self {
             status: stored.state.into(),
             active: stored.state == ConnectionState::On,
+            closing: stored.is_closing,
             listings: stored.properties.into_iter().map(listing).collect(),
             mapping: stored.mapping.as_ref().map(ChannelMapping::new),
             webhook_url,
@@ -189,6 +210,7 @@ fn listing(property: RemoteProperty) -> ChannelListing {
 fn difference(found: Difference) -> ChannelDifference {
     let plain = |kind: &str| ChannelDifference {
         kind: kind.to_owned(),
+        refusal: None,
         found_at: found.at.into(),
         external_room_id: found.room.clone(),
         from: api_types::date(found.nights.from),
@@ -216,6 +238,9 @@ fn difference(found: Difference) -> ChannelDifference {
             external_value: theirs,
             ..plain("price")
         },
+        DifferenceKind::Refused(cause) => {
+            ChannelDifference { refusal: Some(cause.into()), ..plain("refused") }
+        }
         DifferenceKind::Restrictions => plain("restrictions"),
         DifferenceKind::BookingMissed { channel, id } => booking("booking_missed", channel, id),
         DifferenceKind::BookingGone { channel, id } => booking("booking_gone", channel, id),
