@@ -9,7 +9,7 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use spreadsheets::import::{Choices, Layout, some_lines};
+use spreadsheets::import::{Choices, Layout, RepeatedRows, some_lines};
 use spreadsheets::{DateOrder, DecimalMark, LineError, Locale, Row, Sheet};
 
 /// A request takes further bookings until it has so many rows or bytes.
@@ -42,7 +42,11 @@ pub struct Arguments {
     /// The sign before the decimals, which decides the meaning of 1,200.
     #[arg(long, value_name = "point|comma")]
     decimal_mark: Option<DecimalMark>,
-    /// Check the file, show the guesses, and change nothing.
+    /// The meaning of rows with the same number, dates and room type: several rooms, or one stay whose prices, only whose payments, or
+    /// none of whose amounts are added.
+    #[arg(long, value_name = "rooms|instalments|payments|copies")]
+    repeated_rows: Option<RepeatedRows>,
+    /// Check the file, show the guesses, warnings and unread columns, and change nothing.
     #[arg(long)]
     dry_run: bool,
     /// Print the result as JSON.
@@ -73,6 +77,8 @@ struct Outcome {
     unchanged: u64,
     errors: Vec<RowError>,
     guesses: Vec<Guess>,
+    warnings: Vec<Guess>,
+    unread_columns: Vec<String>,
     overbooked_lines: Vec<u64>,
 }
 
@@ -108,7 +114,9 @@ impl RowError {
         let value = match column.as_str() {
             "status" => "confirmed|checked_in|checked_out|cancelled|no_show|skip",
             "room_type" => "NAME|skip",
+            "reference" => "skip|new",
             "country" => "CODE|skip",
+            "paid" | "payment_status" => "paid|portal|virtual_card|at_hotel|partly_paid|unpaid",
             _ => "VALUE",
         };
         Some(match self.settled_by.as_deref()? {
@@ -120,6 +128,7 @@ impl RowError {
             "values" => format!("--value '{column}:{}={value}'", self.value.as_ref()?.replace('\'', r"'\''")),
             "date_order" => "--date-order dmy or --date-order mdy".to_owned(),
             "decimal_mark" => "--decimal-mark point or --decimal-mark comma".to_owned(),
+            "repeated_rows" => "--repeated-rows rooms, instalments, payments or copies".to_owned(),
             _ => return None,
         })
     }
@@ -158,6 +167,7 @@ async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> 
         defaults: arguments.defaults.iter().cloned().collect(),
         date_order: arguments.date_order,
         decimal_mark: arguments.decimal_mark,
+        repeated_rows: arguments.repeated_rows,
     };
     // The server gets parts of the file, so the facts that need all rows are settled here.
     let layout = Layout::of(sheet, &choices, Locale::DEFAULT);
@@ -172,6 +182,11 @@ async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> 
                 .context("the import is incomplete; run it again")?;
         }
         outcome.imported = !arguments.dry_run && outcome.errors.is_empty();
+    }
+    outcome.unread_columns = layout.unread_columns();
+    for (detail, lines) in &layout.warnings {
+        outcome.warnings.retain(|warning| warning.detail != *detail);
+        outcome.warnings.push(Guess { detail: detail.clone(), lines: lines.clone() });
     }
     outcome.guesses.retain(|guess| !layout.notes.contains_key(&guess.detail));
     let own =
@@ -207,13 +222,16 @@ async fn send(
     let path = format!("/v1/properties/{hotel}/reservations/import?dry_run={dry_run}");
     let step = if dry_run { "rows checked" } else { "rows imported" };
     let progress = admin_client::progress::bar(sheet.rows.len() as u64, step);
-    let Choices { columns, values, defaults, date_order, decimal_mark } = layout.settled();
+    let Choices { columns, values, defaults, date_order, decimal_mark, repeated_rows } = layout.settled();
     let mut body = json!({ "columns": columns, "values": values, "defaults": defaults });
     if let Some(order) = date_order {
         body["date_order"] = order.name().into();
     }
     if let Some(mark) = decimal_mark {
         body["decimal_mark"] = mark.name().into();
+    }
+    if let Some(meaning) = repeated_rows {
+        body["repeated_rows"] = meaning.name().into();
     }
     let mut all = Outcome::default();
     for (index, rows) in parts(layout).iter().enumerate() {
@@ -226,11 +244,13 @@ async fn send(
         all.errors
             .extend(part.errors.into_iter().map(|error| RowError { line: in_file(error.line), ..error }));
         all.overbooked_lines.extend(part.overbooked_lines.into_iter().map(in_file));
-        for Guess { detail, lines } in part.guesses {
-            let lines = lines.into_iter().map(in_file);
-            match all.guesses.iter_mut().find(|known| known.detail == detail) {
-                Some(known) => known.lines.extend(lines),
-                None => all.guesses.push(Guess { detail, lines: lines.collect() }),
+        for (known, new) in [(&mut all.guesses, part.guesses), (&mut all.warnings, part.warnings)] {
+            for Guess { detail, lines } in new {
+                let lines = lines.into_iter().map(in_file);
+                match known.iter_mut().find(|one| one.detail == detail) {
+                    Some(one) => one.lines.extend(lines),
+                    None => known.push(Guess { detail, lines: lines.collect() }),
+                }
             }
         }
         progress.inc(rows.len() as u64);
@@ -244,11 +264,19 @@ async fn send(
 }
 
 fn print(outcome: &Outcome, dry_run: bool) {
-    for Guess { detail, lines } in &outcome.guesses {
-        match lines[..] {
-            [] => eprintln!("note: {detail}"),
-            _ => eprintln!("note: {detail} Lines: {}", some_lines(lines)),
+    for (kind, sentences) in [("note", &outcome.guesses), ("warning", &outcome.warnings)] {
+        for Guess { detail, lines } in sentences {
+            match lines[..] {
+                [] => eprintln!("{kind}: {detail}"),
+                _ => eprintln!("{kind}: {detail} Lines: {}", some_lines(lines)),
+            }
         }
+    }
+    if !outcome.unread_columns.is_empty() {
+        let headings = outcome.unread_columns.join("”, “");
+        eprintln!(
+            "warning: These columns are not read: “{headings}”. To read one, add --column COLUMN=HEADING."
+        );
     }
     let mut asked = BTreeSet::new();
     let errors =

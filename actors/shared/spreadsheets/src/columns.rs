@@ -15,10 +15,10 @@ pub struct Column {
 }
 
 /// An export has so many of the first [`COLUMNS`].
-pub(crate) const EXPORTED: usize = 16;
+pub(crate) const EXPORTED: usize = 19;
 
-/// The columns that are read. Others are ignored.
-pub const COLUMNS: [Column; 30] = {
+/// The columns that are read. Others are listed as unread.
+pub const COLUMNS: [Column; 34] = {
     const fn required(name: &'static str, substitutes: &'static [&'static str]) -> Column {
         Column { name, is_required: true, substitutes }
     }
@@ -31,7 +31,7 @@ pub const COLUMNS: [Column; 30] = {
         required("check_out", &["last_night", "nights"]),
         required("room_type", &["room"]),
         required("adults", &["guests"]),
-        required("total", &[]),
+        required("total", &["night_price"]),
         required("status", &[]),
         optional("children"),
         optional("name"),
@@ -42,6 +42,9 @@ pub const COLUMNS: [Column; 30] = {
         optional("source"),
         optional("room"),
         optional("company"),
+        optional("portal_collected"),
+        optional("commission"),
+        optional("payment_method"),
         optional("first_name"),
         optional("last_name"),
         optional("guests"),
@@ -52,7 +55,8 @@ pub const COLUMNS: [Column; 30] = {
         optional("last_night"),
         optional("currency"),
         optional("balance"),
-        optional("commission"),
+        optional("night_price"),
+        optional("payment_status"),
         optional("booked_on"),
         optional("requests"),
         optional("portal_reference"),

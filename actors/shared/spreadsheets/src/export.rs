@@ -36,18 +36,24 @@ impl<W: Write> Rows<W> {
     pub fn add(&mut self, record: &Value) -> csv::Result<()> {
         let list = |value: &'_ Value| value.as_array().cloned().unwrap_or_default();
         let text = |value: &Value| harmless(value.as_str().unwrap_or_default());
-        let mut unshared: i64 =
-            list(&record["payments"]).iter().filter_map(|payment| payment["amount"].as_i64()).sum();
+        let payments = list(&record["payments"]);
+        let mut unshared: i64 = payments.iter().filter_map(|payment| payment["amount"].as_i64()).sum();
+        let portal = &record["portal"];
+        let [mut collected, mut commission] =
+            ["collected", "commission"].map(|name| portal[name]["amount"].as_i64().unwrap_or(0));
+        let digits = minor_digits(self.currency);
         let stays = list(&record["stays"]);
         let total = |stay: &Value| stay["total"]["amount"].as_i64().unwrap_or(0);
         let mut order: Vec<usize> = (0..stays.len()).collect();
         order.sort_by_key(|index| matches!(status(&stays[*index]), "cancelled" | "no_show"));
-        let mut shares = vec![0; stays.len()];
+        let mut shares = vec![[0; 3]; stays.len()];
         for index in order {
-            shares[index] = unshared.clamp(0, total(&stays[index]).max(0));
-            unshared -= shares[index];
+            let paid = unshared.clamp(0, total(&stays[index]).max(0));
+            shares[index] = [paid, collected.min(paid), std::mem::take(&mut commission)];
+            unshared -= paid;
+            collected -= collected.min(paid);
         }
-        for (stay, paid) in stays.iter().zip(shares) {
+        for (stay, [paid, collected, commission]) in stays.iter().zip(shares) {
             self.writer.write_record(COLUMNS[..EXPORTED].iter().map(|column| match column.name {
                 "reference" | "source" => text(&record[column.name]),
                 "status" => status(stay).to_owned(),
@@ -56,8 +62,11 @@ impl<W: Write> Rows<W> {
                 "name" | "email" | "phone" | "country" => text(&record["guest"][column.name]),
                 "adults" => stay["adults"].to_string(),
                 "children" => list(&stay["children"]).len().to_string(),
-                "total" => decimal(total(stay), minor_digits(self.currency)),
-                "paid" => decimal(paid, minor_digits(self.currency)),
+                "total" => decimal(total(stay), digits),
+                "paid" => decimal(paid, digits),
+                "portal_collected" => decimal(collected, digits),
+                "commission" => decimal(commission, digits),
+                "payment_method" if portal["has_virtual_card"] == true => "virtual_card".to_owned(),
                 "room_type" => text(&stay["room_type_name"]),
                 "room" => text(&stay["room_number"]),
                 name => text(&stay[name]),

@@ -1,7 +1,7 @@
 //! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, reports and the journal. The REST API, the front desk and the command
 //! line share them.
 //!
-//! Invariants: a file with an error imports nothing. A value with two meanings is asked for, and each guess is reported.
+//! Invariants: a file with an error imports nothing. A value with two meanings is asked for, and each guess and unread column is reported.
 //!
 //! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
 
@@ -25,6 +25,11 @@ pub use columns::{COLUMNS, Column};
 pub use language::Locale;
 pub use sheet::{LineError, Question, Row, Sheet};
 pub use values::{DateOrder, DecimalMark};
+
+/// Whether ISO 4217 has this code.
+pub fn is_currency(currency: domain::Currency) -> bool {
+    render::minor_digits(currency.code()).is_some()
+}
 
 /// The number of decimals of a currency.
 pub fn minor_digits(currency: domain::Currency) -> u32 {

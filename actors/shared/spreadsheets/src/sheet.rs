@@ -54,6 +54,7 @@ pub enum Question {
     Value(String),
     DateOrder,
     DecimalMark,
+    RepeatedRows,
 }
 
 impl Question {
@@ -65,6 +66,7 @@ impl Question {
             Self::Value(_) => "values",
             Self::DateOrder => "date_order",
             Self::DecimalMark => "decimal_mark",
+            Self::RepeatedRows => "repeated_rows",
         }
     }
 }

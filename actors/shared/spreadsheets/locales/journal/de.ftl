@@ -69,6 +69,7 @@ account-companies = Forderungen an Firmen
 account-commission = Verrechnung Provisionen
 account-cash = Kasse
 account-terminal = Kartenterminal
+account-clearing-channel-manager = Zahlungen beim Channel-Manager
 account-moved-credit = Zwischen Buchungen übertragenes Guthaben
 account-clearing-method = Zahlungsart: { $name }
 account-transfers = Verrechnung Überweisungen

@@ -69,6 +69,7 @@ account-companies = Companies
 account-commission = Commission accrual
 account-cash = Cash
 account-terminal = Card terminal
+account-clearing-channel-manager = Payments at the channel manager
 account-moved-credit = Credit moved between bookings
 account-clearing-method = Payment method: { $name }
 account-transfers = Transfer clearing

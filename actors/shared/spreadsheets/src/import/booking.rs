@@ -11,9 +11,9 @@ use domain::pricing::allocate;
 
 use super::cells::Cells;
 use super::row::{self, Entry, takes_place};
-use super::{Destination, Layout, ROWS_MAX, Summary};
+use super::{Destination, Layout, ROWS_MAX, Summary, repeats};
 use crate::words::words;
-use crate::{LineError, Row};
+use crate::{LineError, Row, values};
 
 /// A room for at most [`StayDates::NIGHTS_MAX`] nights.
 struct Piece {
@@ -21,6 +21,8 @@ struct Piece {
     status: ExternalStatus,
     is_day_use: bool,
     paid: i64,
+    collected: i64,
+    has_card: bool,
 }
 
 /// `None` if a row has an error, or all are left out.
@@ -40,6 +42,19 @@ pub(super) fn read(
     }
     if summary.errors.len() > errors {
         return None;
+    }
+    // A file that counts as many rooms as the booking has rows repeats nothing.
+    if values::count(&layout.text(rows[0], "rooms")) != Some(rows.len() as u32) {
+        entries = repeats::joined(layout, entries, summary)?;
+    }
+    // A portal does not learn of arrivals. The night audit would make no-shows of its past bookings.
+    for entry in entries.iter_mut().filter(|entry| !layout.is_own && entry.check_in < to.today) {
+        if entry.status == ExternalStatus::Confirmed {
+            let is_over = entry.details.is_day_use || entry.check_out < to.today;
+            entry.status = if is_over { ExternalStatus::CheckedOut } else { ExternalStatus::CheckedIn };
+            let key = if is_over { "note-departed" } else { "note-arrived" };
+            summary.note(entry.line, words(layout.locale, key, &[]));
+        }
     }
     // The portal revises the rooms that take place, so these get its number.
     entries.sort_by_key(|entry| !takes_place(entry.status));
@@ -71,6 +86,8 @@ pub(super) fn read(
             details: ExternalDetails {
                 is_day_use: pieces[0].is_day_use,
                 commission: std::mem::take(&mut commission),
+                collected: pieces.iter().map(|piece| piece.collected).sum(),
+                has_virtual_card: pieces.iter().any(|piece| piece.has_card),
                 ..details.clone()
             },
         });
@@ -105,6 +122,7 @@ fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec
         let totals: Vec<_> =
             entry.rooms.iter().flat_map(|room| allocate(room.total, &nights, increment)).collect();
         let paid = entry.paid.map(|paid| allocate(paid, &totals, 1));
+        let collected = allocate(entry.details.collected, &totals, 1);
         let places = entry.rooms.iter().flat_map(|room| periods.iter().map(move |period| (room, *period)));
         for (nth, (room, (period, dates))) in places.enumerate() {
             let is_later = period > first && dates.check_in() > to.today;
@@ -142,7 +160,9 @@ fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec
                 && has_begun();
             let kind = if follows { ExternalStatus::CheckedIn } else { status };
             let key = (!takes_place(status), period, is_day_use.then_some(entry.check_in), kind as u8);
-            groups.entry(key).or_default().push(Piece { stay, status, is_day_use, paid });
+            let has_card = entry.details.has_virtual_card;
+            let piece = Piece { stay, status, is_day_use, paid, collected: collected[nth], has_card };
+            groups.entry(key).or_default().push(piece);
         }
     }
     groups

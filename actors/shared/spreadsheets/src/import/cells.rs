@@ -23,7 +23,7 @@ const INHERITED: [&str; 4] = ["check_in", "check_out", "last_night", "status"];
 /// A longer text is not a status, a room type or a country.
 const VALUE_CHARS_MAX: usize = 200;
 /// Far above the limit of `reservations`, and low enough for sums.
-const AMOUNT_MAX: i64 = 1 << 48;
+pub(super) const AMOUNT_MAX: i64 = 1 << 48;
 
 /// The name of a status for staff.
 pub fn status_title(locale: Locale, status: ExternalStatus) -> String {
@@ -86,6 +86,10 @@ impl Cells<'_> {
         self.summary.note(self.row.0, words(self.layout.locale, key, &[]));
     }
 
+    pub fn warn(&mut self, key: &str) {
+        self.summary.warn(self.row.0, words(self.layout.locale, key, &[]));
+    }
+
     /// A value that a booking can do without. In the file of another program, an invalid one is left out.
     pub fn detail<T>(&mut self, column: &'static str, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
         let text = self.text(column)?;
@@ -119,7 +123,7 @@ impl Cells<'_> {
     }
 
     /// Recognises a value, or asks for its meaning. `find` also returns our own text for it.
-    fn meaning<T>(
+    pub fn meaning<T>(
         &mut self,
         column: &'static str,
         written: &str,

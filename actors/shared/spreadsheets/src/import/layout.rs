@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use contracts::channels::booking_key;
 use language::Locale;
+use protocol::codec;
 
-use super::Choices;
+use super::{Choices, RepeatedRows};
 use crate::values::{self, date_in, is_date};
 use crate::words::{one_line, words};
 use crate::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Row, Sheet, formula, vocabulary};
@@ -22,6 +23,8 @@ pub struct Layout<'a> {
     pub errors: Vec<LineError>,
     /// See [`Summary::notes`](super::Summary::notes).
     pub notes: BTreeMap<String, Vec<u64>>,
+    /// See [`Summary::warnings`](super::Summary::warnings).
+    pub warnings: BTreeMap<String, Vec<u64>>,
     /// The rows of each, of which there is at least one.
     pub bookings: Vec<Vec<&'a Row>>,
     /// Given or recognised. `None` if they make no difference, or have to be asked for.
@@ -45,6 +48,7 @@ impl<'a> Layout<'a> {
         let mut layout = Self {
             errors: Vec::new(),
             notes: BTreeMap::new(),
+            warnings: BTreeMap::new(),
             bookings: Vec::new(),
             date_order: choices.date_order,
             decimal_mark: choices.decimal_mark,
@@ -64,6 +68,7 @@ impl<'a> Layout<'a> {
         layout.find_columns();
         layout.find_portal();
         layout.find_bookings();
+        layout.find_gaps();
         layout.date_order = choices.date_order.or_else(|| layout.find_date_order());
         layout.decimal_mark = choices.decimal_mark.or_else(|| layout.find_decimal_mark());
         layout
@@ -72,6 +77,17 @@ impl<'a> Layout<'a> {
     /// The heading under which a column is read.
     pub fn heading(&self, column: &str) -> Option<&'a str> {
         Some(&self.sheet.headings[*self.positions.get(column)?])
+    }
+
+    /// The headings of the columns that are not read, other than those with neither a heading nor a value.
+    pub fn unread_columns(&self) -> Vec<String> {
+        let sheet = self.sheet;
+        let is_blank = |position: usize| {
+            sheet.headings[position] == format!("#{}", position + 1)
+                && sheet.rows.iter().all(|(_, values)| values.get(position).is_none_or(String::is_empty))
+        };
+        let unread = (0..sheet.headings.len()).filter(|at| self.is_free(*at) && !is_blank(*at));
+        unread.map(|position| sheet.headings[position].clone()).collect()
     }
 
     /// The columns and the notation that were guessed, as sentences.
@@ -127,7 +143,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn text(&self, row: &Row, column: &str) -> String {
+    pub(super) fn text(&self, row: &Row, column: &str) -> String {
         let written = self.written(row, column);
         self.chosen(column, &written).map_or(written, str::to_owned)
     }
@@ -146,16 +162,37 @@ impl<'a> Layout<'a> {
         } else {
             own
         };
+        let id = if id.is_empty() && !self.is_own { self.derived_id(row) } else { id };
         let source = portal.filter(|_| !self.is_own).map_or(source, str::to_owned);
         // Our export has `import` for a reservation that came without a source.
         (Some(source).filter(|source| !matches!(&**source, "" | "import" | super::SKIP)), id)
     }
 
-    fn rows(&self) -> impl Iterator<Item = &'a Row> {
+    /// A number for a row without one, which is the same in a later version of the file. It outlasts an erasure, so its checksum of the
+    /// name is too short to identify anybody.
+    fn derived_id(&self, row: &Row) -> String {
+        let hash = |text: &str| codec::hash128(&[text.as_bytes()]);
+        let name = ["first_name", "name", "last_name"].map(|column| self.written(row, column)).concat();
+        let dates = ["check_in", "check_out", "last_night", "nights"].map(|column| {
+            let text = self.written(row, column);
+            let date = DateOrder::ALL.into_iter().find_map(|order| date_in(&text, order));
+            date.map_or(text, |date| date.to_string())
+        });
+        let stay = if name.is_empty() { row.1.join("|") } else { dates.join("|") };
+        format!("auto-{:08x}{:04x}", hash(&stay) as u32, hash(&vocabulary::plain(&name)) as u16)
+    }
+
+    /// The meaning of rows that repeat a stay, unless it has to be asked for. Airbnb has one listing in a booking, and pays by the month.
+    pub(super) fn repeated_rows(&self) -> Option<RepeatedRows> {
+        let of_airbnb = (self.portal == Some("Airbnb")).then_some(RepeatedRows::Instalments);
+        self.choices.repeated_rows.or(self.is_own.then_some(RepeatedRows::Rooms)).or(of_airbnb)
+    }
+
+    pub(super) fn rows(&self) -> impl Iterator<Item = &'a Row> {
         self.bookings.iter().flatten().copied()
     }
 
-    fn error(&self, column: &'static str, key: &str, value: &str) -> LineError {
+    pub(super) fn error(&self, column: &'static str, key: &str, value: &str) -> LineError {
         LineError::new(self.sheet.line, column, words(self.locale, key, &[("value", value)]))
     }
 
@@ -191,7 +228,9 @@ impl<'a> Layout<'a> {
                 let column =
                     if counts_rooms && column == "room" && heading == "Zimmer" { "rooms" } else { column };
                 let cells = sheet.rows.iter().filter_map(|(_, values)| values.get(position));
-                let samples: Vec<_> = cells.filter(|text| !text.is_empty()).take(SAMPLES).collect();
+                // A single virtual card makes that column matter.
+                let count = if column == "payment_method" { usize::MAX } else { SAMPLES };
+                let samples: Vec<_> = cells.filter(|text| !text.is_empty()).take(count).collect();
                 let fits = heading == column || samples.iter().any(|text| can_be(column, text));
                 let is_required = Column::named(column).is_some_and(|column| column.is_required);
                 if !self.choices.columns.contains_key(column) && (fits || is_required || column == "children")
@@ -203,15 +242,14 @@ impl<'a> Layout<'a> {
         candidates.sort_unstable();
         candidates.dedup();
         for &(rank, position, column, is_required) in &candidates {
-            let is_free = |position: usize| !self.positions.values().any(|taken| *taken == position);
-            if self.positions.contains_key(column) || self.is_asked(column) || !is_free(position) {
+            if self.positions.contains_key(column) || self.is_asked(column) || !self.is_free(position) {
                 continue;
             }
             let differs =
                 |other: usize| sheet.rows.iter().any(|(_, values)| values.get(other) != values.get(position));
             let mut equals =
                 candidates.iter().filter(|other| is_required && (other.0, other.2) == (rank, column));
-            match equals.find(|other| is_free(other.1) && differs(other.1)) {
+            match equals.find(|other| self.is_free(other.1) && differs(other.1)) {
                 Some(other) => {
                     let headings =
                         [("one", &*sheet.headings[position]), ("other", &*sheet.headings[other.1])];
@@ -221,13 +259,52 @@ impl<'a> Layout<'a> {
                 None => _ = self.positions.insert(column, position),
             }
         }
-        // A hotel with one room type needs no column for it, so the rows decide about that one.
-        for column in COLUMNS.iter().filter(|column| column.is_required && column.name != "room_type") {
+        if self.positions.contains_key("total") && !self.choices.columns.contains_key("night_price") {
+            self.positions.remove("night_price");
+        }
+        if vocabulary::exporter(&sheet.headings) == Some("Airbnb") {
+            self.find_earnings_columns();
+        }
+        // A hotel with one room type needs no column for it, so the rows decide about that one. Numbers can be derived.
+        let is_needed = |name: &str| !matches!(name, "room_type" | "reference");
+        for column in COLUMNS.iter().filter(|column| column.is_required && is_needed(column.name)) {
             let has = |name: &&str| self.positions.contains_key(name) || self.chosen(name, "").is_some();
             if !has(&column.name) && !column.substitutes.iter().any(has) && !self.is_asked(column.name) {
                 self.errors.push(self.error(column.name, "missing-column", "").asking(Question::Column));
             }
         }
+    }
+
+    /// Airbnb's list of earnings has the kind of each row in place of a status. Its fee counts only if the price still includes it.
+    fn find_earnings_columns(&mut self) {
+        let means = |heading: &str, column: &str| vocabulary::meaning("earnings", heading) == Some(column);
+        let is_gross = self.heading("total").is_some_and(|heading| means(heading, "total"));
+        for column in ["status"].into_iter().chain(is_gross.then_some("commission")) {
+            let found = self.sheet.headings.iter().position(|heading| means(heading, column));
+            if let Some(position) = found.filter(|_| !self.choices.columns.contains_key(column)) {
+                self.positions.entry(column).or_insert(position);
+            }
+        }
+    }
+
+    /// Warns of the facts that no column gives.
+    fn find_gaps(&mut self) {
+        let has_heading = |column: &&str| self.heading(column).is_some();
+        let has = |column: &&str| has_heading(column) || self.chosen(column, "").is_some();
+        let has_paid =
+            ["paid", "portal_collected", "balance", "payment_status", "payment_method"].iter().any(has);
+        let gaps = [
+            ("warning-no-name", ["name", "first_name", "last_name"].iter().any(has)),
+            ("warning-no-price", ["total", "night_price"].iter().any(has_heading)),
+            ("warning-no-paid", has_paid || self.portal == Some("Airbnb")),
+        ];
+        for (key, _) in gaps.into_iter().filter(|(_, is_given)| !is_given) {
+            self.warnings.insert(words(self.locale, key, &[]), Vec::new());
+        }
+    }
+
+    fn is_free(&self, position: usize) -> bool {
+        !self.positions.values().any(|taken| *taken == position)
     }
 
     fn is_asked(&self, column: &str) -> bool {
@@ -297,91 +374,6 @@ impl<'a> Layout<'a> {
                     || is_anonymous()
                     || self.heading("check_in") == Some(&self.written(row, "check_in"))))
     }
-
-    /// The only order that the file allows. An order that is merely more likely is not taken.
-    fn find_date_order(&mut self) -> Option<DateOrder> {
-        // For each order: an arrival or departure, the length of a stay, or the date of a booking is possible only in this one.
-        let mut proofs = [[false; 2]; 3];
-        let mut open = None;
-        let mut matters = false;
-        for row in self.rows() {
-            let texts =
-                ["check_in", "check_out", "last_night", "booked_on"].map(|column| self.text(row, column));
-            let nights = values::count(&self.text(row, "nights"));
-            let dates = DateOrder::ALL.map(|order| texts.each_ref().map(|text| date_in(text, order)));
-            if dates[0] == dates[1] {
-                continue;
-            }
-            matters = true;
-            let scores = dates.map(|dates| {
-                let length = dates[0].zip(dates[1]).and_then(|(from, to)| u32::try_from(to.0 - from.0).ok());
-                let is_stay = length.is_some_and(|length| nights.is_none_or(|nights| nights == length));
-                [dates[..3].iter().flatten().count(), is_stay.into(), dates[3].is_some().into()]
-            });
-            let ambiguous =
-                texts[..3].iter().find(|text| values::date(text, None) == Err(values::Unread::Ambiguous));
-            if let Some(text) = ambiguous {
-                open.get_or_insert((row.0, text.clone()));
-            }
-            for (kind, proof) in proofs.iter_mut().enumerate() {
-                *proof = [
-                    proof[0] || scores[0][kind] > scores[1][kind],
-                    proof[1] || scores[1][kind] > scores[0][kind],
-                ];
-            }
-        }
-        match (proofs.into_iter().find(|proof| proof.contains(&true)), open) {
-            (Some([true, false]), _) => Some(DateOrder::DayFirst),
-            (Some([false, true]), Some(_)) => Some(DateOrder::MonthFirst),
-            (_, Some((line, text))) => {
-                self.errors.push(LineError {
-                    line,
-                    ..self.error("check_in", "which-date", &text).asking(Question::DateOrder)
-                });
-                None
-            }
-            // The stays have full stops, so a month first would be a typing error; or only the dates of booking depend on the order.
-            (proof, None) if matters => {
-                let is_dotted = self.rows().any(|row| self.text(row, "check_in").matches('.').count() >= 2);
-                if is_dotted {
-                    Some(DateOrder::DayFirst)
-                } else {
-                    (proof == Some([false, true])).then_some(DateOrder::MonthFirst)
-                }
-            }
-            (_, None) => None,
-        }
-    }
-
-    /// The mark of the other amounts, if there is one such as `1,200`.
-    fn find_decimal_mark(&mut self) -> Option<DecimalMark> {
-        let mut has_point = false;
-        let mut has_comma = false;
-        let mut open = None;
-        for (row, column) in
-            self.rows().flat_map(|row| ["total", "paid", "balance", "commission"].map(|column| (row, column)))
-        {
-            let text = self.text(row, column);
-            let Some((number, _)) = values::number(&text) else { continue };
-            match DecimalMark::ALL.map(|mark| mark.split(number)) {
-                [Some(_), None] => has_point = true,
-                [None, Some(_)] => has_comma = true,
-                [one, other] if one != other && open.is_none() => {
-                    open = Some(LineError { line: row.0, ..self.error(column, "which-amount", &text) });
-                }
-                _ => {}
-            }
-        }
-        let open = open?;
-        match (has_point, has_comma) {
-            (true, false) => return Some(DecimalMark::Point),
-            (false, true) => return Some(DecimalMark::Comma),
-            (true, true) => self.errors.push(open.asking(Question::DecimalMark)),
-            // The currency may still decide.
-            (false, false) => {}
-        }
-        None
-    }
 }
 
 /// Whether a value speaks for a column. Under `Check-in` there can be times, under `Rooms` names, and under `State` Texas.
@@ -390,7 +382,10 @@ fn can_be(column: &str, text: &str) -> bool {
         "check_in" | "check_out" | "last_night" | "booked_on" => is_date(text),
         "adults" | "children" | "infants" | "guests" | "nights" => values::count(text).is_some(),
         "rooms" => values::count(text).is_some_and(|rooms| rooms < 10),
-        "total" | "balance" | "commission" => values::number(text).is_some() && !text.contains('%'),
+        "total" | "night_price" | "balance" | "commission" => {
+            values::number(text).is_some() && !text.contains('%')
+        }
+        "payment_method" => vocabulary::meaning("payment", text).is_some(),
         "status" => vocabulary::status(text).is_some(),
         _ => true,
     }

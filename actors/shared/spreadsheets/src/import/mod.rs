@@ -3,6 +3,10 @@
 mod booking;
 mod cells;
 mod layout;
+mod notation;
+mod pairs;
+mod payment;
+mod repeats;
 mod row;
 #[cfg(test)]
 mod tests;
@@ -20,6 +24,10 @@ use language::Locale;
 
 pub use self::cells::{STATUSES, status_title};
 pub use self::layout::Layout;
+pub use self::pairs::NEW;
+use self::pairs::Pairs;
+pub use self::payment::payment_titles;
+pub use self::repeats::RepeatedRows;
 use crate::words::words;
 use crate::{Column, DateOrder, DecimalMark, LineError};
 
@@ -48,6 +56,7 @@ pub struct Choices {
     pub defaults: BTreeMap<String, String>,
     pub date_order: Option<DateOrder>,
     pub decimal_mark: Option<DecimalMark>,
+    pub repeated_rows: Option<RepeatedRows>,
 }
 
 /// The result of an import, or the result that it would have.
@@ -62,6 +71,8 @@ pub struct Summary {
     pub overbooked: Vec<u64>,
     /// Assumptions and omissions, each with its lines unless it is about the whole file.
     pub notes: BTreeMap<String, Vec<u64>>,
+    /// The notes that staff should check before an import, because a name, money or a booking may be wrong.
+    pub warnings: BTreeMap<String, Vec<u64>>,
     /// The meanings that were guessed, by column and value.
     pub meanings: BTreeMap<(&'static str, String), String>,
     /// Each with its first line.
@@ -77,10 +88,17 @@ impl Summary {
     }
 
     fn note(&mut self, line: u64, text: String) {
-        let lines = self.notes.entry(text).or_default();
-        if let Err(position) = lines.binary_search(&line) {
-            lines.insert(position, line);
-        }
+        add_line(self.notes.entry(text).or_default(), line);
+    }
+
+    fn warn(&mut self, line: u64, text: String) {
+        add_line(self.warnings.entry(text).or_default(), line);
+    }
+}
+
+fn add_line(lines: &mut Vec<u64>, line: u64) {
+    if let Err(position) = lines.binary_search(&line) {
+        lines.insert(position, line);
     }
 }
 
@@ -134,6 +152,7 @@ pub async fn run(
         reservations: rows.iter().cloned().map(|(_, row)| row).collect(),
     };
     let mut new = Vec::new();
+    let mut pairs = Pairs::default();
     for rows in summary.reservations.chunks(RECORDED_MAX) {
         for (row, outcome) in
             rows.iter().zip(client.call(call, PreviewRecording { record: request(rows) }).await?)
@@ -144,10 +163,29 @@ pub async fn run(
                     new.push(row.clone());
                     summary.notes.entry(words(layout.locale, "note-completed", &[])).or_default().push(row.0);
                 }
+                Ok(RecordOutcome::Resembles { reservation, is_certain }) => {
+                    match pairs.is_same(layout, row, reservation, is_certain) {
+                        Some(true) => {
+                            summary.unchanged += 1;
+                            summary
+                                .notes
+                                .entry(words(layout.locale, "note-same", &[]))
+                                .or_default()
+                                .push(row.0);
+                            if row.1.paid > 0 {
+                                let warning = words(layout.locale, "warning-same-paid", &[]);
+                                summary.warnings.entry(warning).or_default().push(row.0);
+                            }
+                        }
+                        Some(false) => new.push(row.clone()),
+                        None => {}
+                    }
+                }
                 Ok(RecordOutcome::Unchanged) => summary.unchanged += 1,
                 Ok(RecordOutcome::Differs) => {
                     summary.unchanged += 1;
-                    summary.notes.entry(words(layout.locale, "note-differs", &[])).or_default().push(row.0);
+                    let warning = words(layout.locale, "warning-differs", &[]);
+                    summary.warnings.entry(warning).or_default().push(row.0);
                 }
                 Err(why) => summary.errors.push(LineError::new(
                     row.0,
@@ -157,6 +195,7 @@ pub async fn run(
             }
         }
     }
+    summary.errors.extend(pairs.questions(layout));
     summary.created = new.len() as u32;
     summary.errors.sort_by_key(|error| error.line);
     summary.errors.dedup();
@@ -177,8 +216,12 @@ pub async fn run(
 
 /// The reservations of a file, before `reservations` has checked them.
 fn read(layout: &Layout<'_>, to: &Destination<'_>) -> Summary {
-    let mut summary =
-        Summary { errors: layout.errors.clone(), notes: layout.notes.clone(), ..Summary::default() };
+    let mut summary = Summary {
+        errors: layout.errors.clone(),
+        notes: layout.notes.clone(),
+        warnings: layout.warnings.clone(),
+        ..Summary::default()
+    };
     if !summary.errors.is_empty() {
         return summary;
     }

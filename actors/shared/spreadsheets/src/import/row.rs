@@ -7,15 +7,17 @@ use domain::pricing::allocate;
 use domain::{Date, RoomTypeId};
 use protocol::Timestamp;
 
-use super::SKIP;
-use super::cells::Cells;
+use super::cells::{AMOUNT_MAX, Cells};
+use super::{SKIP, payment};
 use crate::values::{self, CHILD_AGE, CHILDREN_MAX};
-use crate::vocabulary;
 
 const INFANT_AGE: u8 = 1;
 
 /// The content of a row.
 pub(super) struct Entry {
+    pub line: u64,
+    /// In the program that wrote the file, which can have one for each room of a portal's booking.
+    pub reference: Option<String>,
     pub status: ExternalStatus,
     pub check_in: Date,
     /// For day use, the next day.
@@ -56,6 +58,8 @@ pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
     }
     if layout.identity(cells.row).1.is_empty() {
         cells.missing::<()>("reference");
+    } else if cells.text("reference").or_else(|| cells.text("portal_reference")).is_none() {
+        cells.warn("warning-no-number");
     }
     for column in ["reference", "portal_reference", "source", "room"] {
         let text = cells.text(column).unwrap_or_default();
@@ -72,31 +76,47 @@ pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
     let dates = dates(cells);
     let status = cells.status();
     let is_free = !layout.is_own && status.is_some_and(|status| !takes_place(status));
-    let total = match cells.text("total") {
-        Some(_) => cells.amount("total"),
+    let is_nightly = layout.heading("total").is_none() && layout.heading("night_price").is_some();
+    let column = if is_nightly { "night_price" } else { "total" };
+    let price = match cells.text(column) {
+        Some(_) => cells.amount(column).unwrap_or(0),
         // The first row then has the price of the booking.
-        None if is_free || cells.row.0 != cells.rows[0].0 => Some(0),
-        None => cells.missing("total"),
+        None if is_free || (!is_nightly && cells.row.0 != cells.rows[0].0) => 0,
+        None => cells.missing(column).unwrap_or(0),
     };
-    let rooms = rooms(cells, &types, total.unwrap_or(0));
-    let paid = paid(cells, total.unwrap_or(0), status);
+    let mut rooms = rooms(cells, &types, price);
+    if is_nightly {
+        cells.note("note-night-price");
+        let nights = dates.map_or(1, |(from, to)| (to.0 - from.0).max(1));
+        for room in rooms.iter_mut().flatten() {
+            room.total = (price * i64::from(nights)).min(AMOUNT_MAX);
+        }
+    }
+    let total: i64 = rooms.iter().flatten().map(|room| room.total).sum();
     let name = name(cells);
     let country = cells.country();
-    let details = details(cells);
+    let mut details = details(cells);
+    let paid = payment::read(cells, if status.is_some_and(takes_place) { total } else { 0 }, &mut details);
     let email =
         cells.detail("email", |text| check_email(text).is_ok().then(|| domain::email::readable(text)));
     let phone = cells.detail("phone", domain::phone::parse);
     let (check_in, check_out) = dates?;
-    let mut status = status?;
-    let today = cells.to.today;
-    // A portal does not learn of arrivals. The night audit would make no-shows of its past bookings.
-    if !layout.is_own && status == ExternalStatus::Confirmed && check_in < today {
-        status = if check_out < today { ExternalStatus::CheckedOut } else { ExternalStatus::CheckedIn };
-        cells.note(if check_out < today { "note-departed" } else { "note-arrived" });
-    }
     let details = ExternalDetails { is_day_use: check_in == check_out, ..details };
     let check_out = check_out.plus_days(details.is_day_use.into());
-    Some(Entry { status, check_in, check_out, rooms: rooms?, paid, name, email, phone, country, details })
+    Some(Entry {
+        line: cells.row.0,
+        reference: cells.text("reference"),
+        status: status?,
+        check_in,
+        check_out,
+        rooms: rooms?,
+        paid,
+        name,
+        email,
+        phone,
+        country,
+        details,
+    })
 }
 
 fn dates(cells: &mut Cells<'_>) -> Option<(Date, Date)> {
@@ -188,22 +208,6 @@ fn children(cells: &mut Cells<'_>, rooms: usize) -> Option<Vec<u8>> {
     Some(ages)
 }
 
-fn paid(cells: &mut Cells<'_>, total: i64, status: Option<ExternalStatus>) -> Option<i64> {
-    // The money of a cancellation becomes its fee, so only an amount counts.
-    let due = if status.is_some_and(takes_place) { total } else { 0 };
-    match cells.text("paid").map(|text| vocabulary::meaning("word", &text)) {
-        Some(Some("yes")) => Some(due),
-        Some(Some("no")) => Some(0),
-        Some(_) => cells.amount("paid"),
-        None if cells.layout.portal == Some("Airbnb") => {
-            cells.note("note-paid-at-portal");
-            Some(due)
-        }
-        None if due > 0 => cells.amount("balance").map(|balance| (due - balance).max(0)),
-        None => None,
-    }
-}
-
 fn name(cells: &mut Cells<'_>) -> Option<String> {
     let name = match ["first_name", "name", "last_name"].map(|column| cells.text(column)) {
         [Some(first), _, Some(last)] => format!("{first} {last}"),
@@ -233,7 +237,7 @@ fn details(cells: &mut Cells<'_>) -> ExternalDetails {
         booked_at,
         company: cells.company(),
         requests: cells.text("requests").as_deref().and_then(cleaned_requests),
-        commission: commission.unwrap_or(0),
+        commission: commission.unwrap_or(0).min(AMOUNT_MAX),
         ..ExternalDetails::default()
     }
 }

@@ -145,6 +145,71 @@ fn anything_with_two_meanings_or_none_is_asked_for() {
     check(text, &choices, &[":1 Confirmed Jo Roe - paid 0; Family 2027-02-01+2 2[] 120000"]);
 }
 
+#[test]
+fn payments_in_words_say_who_has_the_money() {
+    let head =
+        "Ref,Arrival,Nights,Category,Adults,Price,Status,Source,Payment status,Payment method,Amount paid";
+    let text = |cells: &str| format!("{head}\n1,2027-02-01,2,Double,2,200,ok,{cells}");
+    for (cells, expected) in [
+        ("Booking.com,Paid online,Bank transfer,", (20_000, 20_000, false)),
+        ("Booking.com,Paid online,,30", (3_000, 3_000, false)),
+        ("Booking.com,,,Paid online", (20_000, 20_000, false)),
+        ("Booking.com,Paid online,Virtual credit card,", (0, 0, true)),
+        ("Booking.com,Paid,Virtual credit card,", (20_000, 0, false)),
+        ("Website,Paid online,,", (20_000, 0, false)),
+        ("Trivago,,Channel collect,", (20_000, 20_000, false)),
+        ("Website,Deposit paid,,", (0, 0, false)),
+        ("Website,Wired,,50", (5_000, 0, false)),
+    ] {
+        let summary = imported(&text(cells), &Choices::default());
+        let one = &summary.reservations[0].1;
+        assert_eq!((one.paid, one.details.collected, one.details.has_virtual_card), expected, "{cells}");
+        assert_eq!(summary.warnings.keys().any(|text| text.contains("partly")), cells.contains("Deposit"));
+    }
+    assert_eq!(
+        questions(&text("Website,Wired,,"), &Choices::default()),
+        [("payment_status", Some(Question::Value("Wired".into())))]
+    );
+}
+
+#[test]
+fn rows_that_repeat_a_stay_are_asked_for_and_those_that_continue_it_are_joined() {
+    let head = "Ref,Guest,Arrival,Nights,Category,Adults,Price,Paid,Status\n";
+    let text = head.to_owned() + &"1,Jo Roe,2027-02-01,2,Double,2,200,50,ok\n".repeat(2);
+    assert_eq!(questions(&text, &Choices::default()), [("reference", Some(Question::RepeatedRows))]);
+    let expected = [(2, 20_000, 10_000), (1, 40_000, 10_000), (1, 20_000, 10_000), (1, 20_000, 5_000)];
+    for (meaning, expected) in RepeatedRows::ALL.into_iter().zip(expected) {
+        let summary = imported(&text, &Choices { repeated_rows: Some(meaning), ..Choices::default() });
+        let one = &summary.reservations[0].1;
+        assert_eq!((one.stays.len(), one.stays[0].total, one.paid), expected, "{meaning:?}");
+    }
+    let copies = Choices { repeated_rows: Some(RepeatedRows::Copies), ..Choices::default() };
+    let warns = |text: &str| imported(text, &copies).warnings.keys().any(|one| one.contains("largest"));
+    assert!(!warns(&text) && warns(&text.replacen(",50,", ",70,", 1)));
+    check(
+        &format!("{head}1,Jo Roe,2027-01-07,2,Double,2,200,200,ok\n1,Jo Roe,2027-01-09,3,Double,2,300,0,ok"),
+        &Choices::default(),
+        &[":1 CheckedIn Jo Roe - paid 20000; Double 2027-01-07+5 2[] 50000"],
+    );
+}
+
+#[test]
+fn our_own_export_keeps_the_portal_s_money_apart() {
+    let stay = serde_json::json!({"status": "expected", "room_type_name": "Double", "check_in": "2027-02-01",
+        "check_out": "2027-02-03", "adults": 2, "total": {"amount": 20_000}});
+    let record = serde_json::json!({"reference": "71", "source": "Booking.com", "stays": [stay, stay],
+        "payments": [{"amount": 25_000}, {"amount": 1_000}],
+        "portal": {"collected": {"amount": 25_000}, "commission": {"amount": 6_000}, "has_virtual_card": true}});
+    let mut file = Vec::new();
+    let mut rows = crate::export::Rows::new(&mut file, demo::inn::hotel().currency).unwrap();
+    rows.add(&record).unwrap();
+    rows.finish().unwrap();
+    let summary = imported(&String::from_utf8(file).unwrap(), &Choices::default());
+    let ExternalReservation { paid, details, .. } = &summary.reservations[0].1;
+    assert_eq!((*paid, details.collected, details.commission), (26_000, 25_000, 6_000));
+    assert!(details.has_virtual_card);
+}
+
 const OWN: &str = "reference,check_in,check_out,room_type,adults,total,status,name,email\n";
 
 #[test]

@@ -1,0 +1,95 @@
+//! The amount that was paid for a row, and who has it.
+
+use contracts::reservations::ExternalDetails;
+use language::Locale;
+
+use super::cells::Cells;
+use crate::words::words;
+use crate::{values, vocabulary};
+
+/// A payment in words.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum State {
+    Paid,
+    /// To the portal if the booking is a known portal's, and otherwise to the hotel.
+    Online,
+    Portal,
+    VirtualCard,
+    /// Says who collects, and not whether that has happened.
+    AtHotel,
+    Partly,
+    Unpaid,
+}
+
+const STATES: [(&str, State); 7] = [
+    ("paid", State::Paid),
+    ("paid_online", State::Online),
+    ("portal", State::Portal),
+    ("virtual_card", State::VirtualCard),
+    ("at_hotel", State::AtHotel),
+    ("partly_paid", State::Partly),
+    ("unpaid", State::Unpaid),
+];
+
+/// The values of the column `payment_status`, each with its name for staff.
+pub fn payment_titles(locale: Locale) -> [(&'static str, String); 7] {
+    STATES.map(|(name, _)| (name, words(locale, &format!("payment-{name}"), &[])))
+}
+
+/// The amount that was paid, unless the row does not tell. The portal's part and its card go into `details`. An amount counts more than
+/// words. `due` is the price, or 0 for a cancellation: its money becomes its fee, so only an amount counts.
+pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetails) -> Option<i64> {
+    let layout = cells.layout;
+    let has_amount = cells.text("paid").is_some_and(|text| values::number(&text).is_some());
+    let amount = match has_amount {
+        true => cells.amount("paid"),
+        false if due > 0 => cells.amount("balance").map(|balance| (due - balance).max(0)),
+        false => None,
+    };
+    // Unknown words are asked for only if the money depends on them.
+    let matters = amount.is_none() && due > 0;
+    let in_paid = if has_amount { None } else { in_words(cells, "paid", matters) };
+    let state = in_words(cells, "payment_status", matters).or(in_paid);
+    let method = in_words(cells, "payment_method", false);
+    // A portal knows only of its own payments.
+    let state = match (state, method) {
+        (Some(State::Paid), Some(State::VirtualCard)) if layout.portal.is_none() => state,
+        (_, Some(State::Portal | State::VirtualCard)) => method,
+        (Some(State::Paid), None) if layout.portal.is_some() => Some(State::Portal),
+        (None, None) if layout.portal == Some("Airbnb") => Some(State::Portal),
+        _ => state.or(method),
+    };
+    let source = layout.identity(cells.rows[0]).0;
+    let is_of_portal = source.as_deref().and_then(vocabulary::portal).is_some();
+    let is_collected = state == Some(State::Portal) || (state == Some(State::Online) && is_of_portal);
+    let paid = match state {
+        _ if is_collected => amount.filter(|paid| *paid > 0).or(Some(due)),
+        Some(State::Paid | State::Online | State::Portal) => amount.or(Some(due)),
+        Some(State::Partly | State::Unpaid) => amount.or(Some(0)),
+        Some(State::VirtualCard | State::AtHotel) | None => amount,
+    };
+    let collected = cells.amount("portal_collected").or(paid.filter(|_| is_collected)).filter(|sum| *sum > 0);
+    if source.is_none() && (collected.is_some() || state == Some(State::Online)) {
+        cells.warn("warning-no-portal");
+    } else if let Some(collected) = collected {
+        cells.note("note-collected");
+        details.collected = collected;
+    }
+    details.has_virtual_card = state == Some(State::VirtualCard);
+    if details.has_virtual_card {
+        cells.note("note-virtual-card");
+    } else if matters && state == Some(State::Partly) {
+        cells.warn("warning-partly-paid");
+    }
+    paid.max(collected)
+}
+
+/// `asks`: unknown words are a question.
+fn in_words(cells: &mut Cells<'_>, column: &'static str, asks: bool) -> Option<State> {
+    let find = |text: &str| {
+        let name = vocabulary::meaning("payment", text)?;
+        STATES.iter().find(|(known, _)| *known == name).map(|(_, state)| (*state, name.to_owned()))
+    };
+    cells.text(column).filter(|text| asks || find(text).is_some())?;
+    cells.meaning(column, &cells.written(column), find)
+}
