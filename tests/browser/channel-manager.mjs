@@ -88,9 +88,12 @@ export async function channelManager() {
   const { numAvail, price1, price2 } = await night(), status = page.url();
   assert.deepEqual([numAvail, price1, price2], [4, 105.5, 120]);
 
+  const replaced = await page.getByLabel("Webhook address").inputValue();
+  await press(page, "button", "Replace the key");
+  await notice(page, "The old address no longer works. Enter the new one in Beds24.");
   const url = await page.getByLabel("Webhook address").inputValue();
-  const answers = await Promise.all([url, url.slice(0, -1)].map((address) => fetch(address, { method: "POST", body: "{}" })));
-  assert.deepEqual(answers.map((answer) => answer.status), [204, 404]);
+  const answers = await Promise.all([url, url.slice(0, -1), replaced].map((address) => fetch(address, { method: "POST", body: "{}" })));
+  assert.deepEqual(answers.map((answer) => answer.status), [204, 404, 404]);
   await beds24("webhook", { propertyId: property.id, url });
   await beds24("book", { channel: "booking", reference: "4711", rooms: [{ roomId, arrival: day, departure: inDays(7), firstName: "Paula", lastName: "Portal" }] });
   await navigate(page, "Bookings");

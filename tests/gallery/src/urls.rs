@@ -66,6 +66,7 @@ impl Gallery {
             ("company's statement", format!("{company}/statement")),
             ("company's commission", format!("{company}/commission")),
             ("company of a booking", format!("bookings/{}/company", party.id)),
+            ("portal of a booking", format!("bookings/{}/portal", party.id)),
             ("company's account", company),
         ] {
             list.push((

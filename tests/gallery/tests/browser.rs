@@ -93,7 +93,7 @@ impl Seen {
         let start = format!("name=\"{name}\" value=\"");
         let at = self.body.find(&start).unwrap_or_else(|| panic!("no field {name} in {}", self.body))
             + start.len();
-        self.body[at..].split('"').next().unwrap().replace("&amp;", "&")
+        self.body[at..].split('"').next().unwrap().replace("&#x2f;", "/").replace("&amp;", "&")
     }
 
     pub fn has(&self, text: &str) -> bool {

@@ -1,5 +1,8 @@
 //! The import of reservations at the desk.
 
+use contracts::channels::{ChannelBooking, ChannelStay};
+use contracts::reservations::{BookingNumber, GetHotel};
+use domain::Money;
 use gallery::STAFF_EMAIL;
 use poem::Request;
 use poem::http::Method;
@@ -79,8 +82,50 @@ async fn a_file_is_imported_once_its_questions_are_answered() {
     assert!(send(browser, path, &preview, &[], "").await.has("left as they are: 1"));
 
     // The portal's next message is about the same booking.
-    let cancelled = contracts::channels::ChannelBooking { is_cancelled: true, ..crate::inbox::booking("71") };
+    let status = contracts::channels::ChannelStatus::Cancelled;
+    let cancelled = ChannelBooking { status, ..crate::inbox::booking("71") };
     let id = crate::inbox::deliver(&site, cancelled).await.outcome.reservation.unwrap();
     let reservation = site.reservation(id).await;
     assert!(reservation.was_imported() && reservation.status() == contracts::reservations::Status::Cancelled);
+}
+
+#[tokio::test]
+async fn staff_decides_about_a_row_that_resembles_a_booking_of_a_portal() {
+    let site = Site::start().await;
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
+    let stay = ChannelStay {
+        key: None,
+        room: "DBL".to_owned(),
+        room_type: Some(hotel.room_types[0].id),
+        rate_plan: None,
+        check_in: "2025-04-01".parse().unwrap(),
+        check_out: "2025-04-03".parse().unwrap(),
+        adults: 2,
+        children: Vec::new(),
+        total: Money::new(20_000, hotel.currency),
+        nights: Vec::new(),
+        guest_name: None,
+    };
+    let booking = ChannelBooking { stays: vec![stay], ..crate::inbox::booking("9001") };
+    let number =
+        BookingNumber::from(crate::inbox::deliver(&site, booking).await.outcome.reservation.unwrap());
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/import", hotel.id));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let mut page = open(browser, path).await;
+    let answers = [
+        ("date_order:", "dmy"),
+        ("defaults:adults", "2"),
+        ("values:room_type:Attic", "Double room under the roof"),
+        ("values:country:Atlantis", "GR"),
+    ];
+    // Each round of answers uncovers the next questions.
+    for _ in 0..3 {
+        page = send(browser, path, &page, &answers, "1").await;
+    }
+    assert!(page.has("resembles booking"), "{}", page.body);
+    let subject = format!("values:reference:71/{number}");
+    for (answer, text) in [("skip", "already come from a portal"), ("new", "Import 1 reservation")] {
+        let preview = send(browser, path, &page, &[(subject.as_str(), answer)], "").await;
+        assert!(preview.has(text), "{text}: {}", preview.body);
+    }
 }

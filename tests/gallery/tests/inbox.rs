@@ -2,10 +2,10 @@
 
 use contracts::channels::{
     AwaitBooking, ChannelBooking, ChannelMessage, ChannelPayment, ChannelStay, ChannelTouristTax,
-    DeliverBooking,
+    DeliverBooking, Doubt, DoubtKind,
 };
 use contracts::reservations::{GetHotel, Guest};
-use domain::Money;
+use domain::{Hotel, Money};
 use gallery::STAFF_EMAIL;
 
 use crate::desk_booking::{open, submit};
@@ -18,16 +18,26 @@ pub fn booking(id: &str) -> ChannelBooking {
         channel: "booking.com".to_owned(),
         id: id.to_owned(),
         revision: 1,
-        is_cancelled: false,
         guest: Guest { name: "Jo Roe".to_owned(), email: None, phone: None },
-        country: None,
-        requests: None,
-        stays: Vec::new(),
-        cancellation_fee: None,
-        commission: None,
-        collected: None,
-        payment: ChannelPayment::AtHotel,
         tourist_tax: ChannelTouristTax::InTotal,
+        ..ChannelBooking::default()
+    }
+}
+
+/// In a month, for 200.00.
+fn two_nights(hotel: &Hotel) -> ChannelStay {
+    ChannelStay {
+        key: None,
+        room: "DBL".to_owned(),
+        room_type: Some(hotel.room_types[0].id),
+        rate_plan: None,
+        check_in: TODAY.plus_days(30),
+        check_out: TODAY.plus_days(32),
+        adults: 2,
+        children: Vec::new(),
+        total: Money::new(20_000, hotel.currency),
+        nights: Vec::new(),
+        guest_name: None,
     }
 }
 
@@ -98,28 +108,41 @@ async fn staff_maps_a_room_sets_a_rate_picks_a_side_and_dismisses() {
 }
 
 #[tokio::test]
+async fn staff_sees_what_was_not_understood_and_enters_the_right_amounts() {
+    let site = Site::start().await;
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
+    let doubt =
+        Doubt { kind: DoubtKind::Item, field: "invoiceItems".to_owned(), value: "Boat trip".to_owned() };
+    let commission = Some(Money::new(3_000, hotel.currency));
+    let odd =
+        ChannelBooking { stays: vec![two_nights(&hotel)], commission, doubts: vec![doubt], ..booking("74") };
+    let id = deliver(&site, odd).await.outcome.reservation.unwrap();
+    let figures = async || {
+        let found = site.reservation(id).await;
+        (found.booked_total(), found.folio.paid_at_channel(), found.portal_money().commission)
+    };
+    assert_eq!(figures().await, (0, 0, 0));
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/channels", hotel.id));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let page = open(browser, path).await;
+    assert!(page.has("Boat trip") && page.has("Read as €200.00"), "{}", page.body);
+    let page = submit(browser, &page.body, "/channels", &[("total", "210"), ("paid", "50")]).await;
+    assert!(page.has("The booking is up to date."), "{}", page.body);
+    assert_eq!(figures().await, (21_000, 5_000, 3_000));
+}
+
+#[tokio::test]
 async fn staff_cancels_a_booking_that_is_paid_at_its_portal_and_corrects_the_fee() {
     let site = Site::start().await;
     let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
-    let stay = ChannelStay {
-        key: None,
-        room: "DBL".to_owned(),
-        room_type: Some(hotel.room_types[0].id),
-        rate_plan: None,
-        check_in: TODAY.plus_days(30),
-        check_out: TODAY.plus_days(32),
-        adults: 2,
-        children: Vec::new(),
-        total: Money::new(20_000, hotel.currency),
-        nights: Vec::new(),
-        guest_name: None,
-    };
+    let stay = two_nights(&hotel);
     let paid = ChannelBooking { stays: vec![stay], payment: ChannelPayment::AtChannel, ..booking("73") };
     let id = deliver(&site, paid).await.outcome.reservation.unwrap();
     let (browser, path) = (&mut site.browser(), &format!("/desk/{}/bookings/{id}", hotel.id));
     sign_in(browser, STAFF_EMAIL, path).await;
     let page = open(browser, path).await;
     assert!(page.has("Paid at Booking.com") && !page.has("Correct the cancellation fee"), "{}", page.body);
+    assert!(page.has("Paid to the portal"), "{}", page.body);
     let form = open(browser, &format!("{path}/cancel")).await;
     let mut page = submit(browser, &form.body, "/cancel", &[]).await;
     assert!(page.has("Cancel in its extranet too."), "{}", page.body);

@@ -17,6 +17,7 @@ pub(super) mod mails;
 mod money;
 pub(super) mod moves;
 pub(super) mod next;
+pub(super) mod portal;
 pub(super) mod postings;
 pub(super) mod price;
 pub(super) mod refunds;
@@ -79,6 +80,10 @@ struct Head {
     dates: String,
     party: String,
     number: String,
+    /// With the number at its portal.
+    source: String,
+    /// The label of the link that sets the portal.
+    set_portal: Option<String>,
     balance_label: String,
     balance: String,
     is_settled: bool,
@@ -162,7 +167,17 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
         || reservation
             .late_entry_cancellable_until(booked_on)
             .is_some_and(|until| context.hotel_now <= until);
+    let source = &reservation.origin.source;
+    let is_named = words::portal_of(source).is_some();
+    let at_portal = portal::number(source).filter(|_| is_named);
+    let may_set_portal =
+        reservation.may_set_portal() && reservation.was_confirmed() && reservation.booker.erased_at.is_none();
+    let set_portal = if at_portal.is_some() { "desk-portal-correct" } else { "desk-portal-enter" };
     Head {
+        source: format!("{} {}", words::source(locale, source), at_portal.unwrap_or(""))
+            .trim_end()
+            .to_owned(),
+        set_portal: may_set_portal.then(|| text!(locale, set_portal)),
         status: words::status_of(locale, reservation),
         dates,
         party: text!(locale, "party", guests = reservation.guests(), rooms = reservation.rooms()),
@@ -220,7 +235,19 @@ fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
         (portal.payment == ChannelPayment::VirtualCard, "desk-virtual-card"),
         (portal.tourist_tax == ChannelTouristTax::RemittedByChannel, "desk-tourist-tax-remitted"),
     ];
-    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| text!(locale, note)).collect()
+    let mut notes: Vec<String> =
+        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| text!(locale, note)).collect();
+    let due = reservation.due_from_virtual_card();
+    if due > 0 {
+        let amount = format::amount(locale, due, reservation.currency);
+        let day = format::day(locale, reservation.virtual_card_from());
+        notes.push(text!(locale, "desk-virtual-card-due", amount = amount, day = day));
+    }
+    for charge in &portal.included {
+        let amount = format::money(locale, charge.amount);
+        notes.push(text!(locale, "desk-portal-price-includes", amount = amount, name = &charge.name));
+    }
+    notes
 }
 
 /// When and how it was booked.
@@ -231,8 +258,9 @@ fn booked(locale: Locale, reservation: &Reservation) -> String {
         Source::Website => text!(locale, "desk-booked-online", at = &at),
         Source::Partner => text!(locale, "desk-booked-through-partner", at = &at),
         Source::Import { .. } => text!(locale, "desk-imported-on", at = &at),
-        Source::Channel { name, commission, .. } => {
-            let commission = format::amount(locale, *commission, reservation.currency);
+        Source::Channel { name, .. } => {
+            let commission =
+                format::amount(locale, reservation.portal_money().commission, reservation.currency);
             text!(locale, "desk-booked-at-portal", name = name, at = &at, commission = &commission)
         }
     }

@@ -83,6 +83,8 @@ struct Cell {
     /// The start of a name, for which the bar is too short.
     given_names: String,
     text: String,
+    /// The portal of a stay, which follows the name if there is room.
+    portal: Option<String>,
     /// For screen readers, and as a tooltip.
     about: String,
     closure: Option<ClosureLink>,
@@ -258,11 +260,14 @@ fn stay(context: &PageContext, bar: &Bar) -> Cell {
     // The last word of `Acme GmbH` or `Sam Davis Jr.` is no surname.
     let is_short = bar.nights.from == bar.nights.to && name.ends_with(char::is_lowercase);
     let (given_names, text) = name.rsplit_once(' ').filter(|_| is_short).unwrap_or(("", name.as_str()));
+    let portal = words::portal_of(&bar.source);
+    let through = portal.map(|name| format!(", {name}")).unwrap_or_default();
     Cell {
+        portal: portal.map(str::to_owned),
         kind: format!("{kind}{classes}"),
         given_names: given_names.to_owned(),
         text: text.to_owned(),
-        about: format!("{}, {status}{notes}", words::nights(context, stay)),
+        about: format!("{}, {status}{notes}{through}", words::nights(context, stay)),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,
         version: bar.version,

@@ -35,6 +35,8 @@ pub(super) struct StayRow {
     /// Only if that is not the guest of the room.
     booker: Option<String>,
     requests: Option<String>,
+    /// Empty below the row of its booking.
+    source: String,
     door: Option<String>,
     room: String,
     people: String,
@@ -153,6 +155,7 @@ impl Lists<'_> {
             booker: Some(guest_texts::guest_name(locale, &booking.guest_name))
                 .filter(|name| *name != row.name),
             requests: booking.requests.clone(),
+            source: words::source(locale, &booking.source),
             until,
             due: self.money(stay, due),
             owed: self.money(stay, booking.owed),

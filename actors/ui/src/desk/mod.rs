@@ -158,6 +158,10 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/bookings/:reservation/folio/split", post(booking::corrections::split))
         .at("/desk/:hotel/bookings/:reservation/folio/write-off", post(booking::corrections::write_off))
         .at("/desk/:hotel/bookings/:reservation/reinstate", post(booking::corrections::reinstate))
+        .at(
+            "/desk/:hotel/bookings/:reservation/portal",
+            get(booking::portal::edit).post(booking::portal::edit),
+        )
         .at("/desk/:hotel/bookings/:reservation/folio/move-lines", post(booking::postings::move_lines))
         .at("/desk/:hotel/bookings/:reservation/folio/routing", post(booking::postings::set_routing))
         .at(

@@ -28,6 +28,7 @@ use visitor::attempts::AttemptRefused;
 
 use self::offer::{OfferRow, plans, row};
 use self::price::{Agreed, Per, Total, owed_by_guest, price};
+use super::booking::portal::{self, Entry, PortalView};
 use super::frame::{Desk, Section};
 use super::words;
 use crate::kit::form::{Choice, FormState};
@@ -91,6 +92,7 @@ struct NewBookingPage<'a> {
     stay: FormView,
     form: FormView,
     returning: returning::Returning,
+    portal: PortalView,
     first_day: String,
     /// Whether the stay has begun before today.
     is_late: bool,
@@ -146,8 +148,12 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let priced = Form::showing_only(&context, form.value.clone(), &priced).read(&fields);
     let is_day_use = priced.as_ref().is_some_and(|booking| booking.day_use);
     let agreed = priced.and_then(|booking| booking.agreed());
+    let mut portal = Form::<Entry>::new(&context);
+    portal.read(&fields);
     let companies = super::companies::choices(&context, &desk, None).await?;
     let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
+    let is_of_portal = portal.value.portal.is_some();
+    let request = request.map(|request| GetOffers { includes_sold_out: is_of_portal, ..request });
     let seal = &context.site.dependencies.offers;
     let shown = seal.unpack(&offer::SEALED, fields.sealed("offer"));
     let offers = offers(&context, &desk, &mut stay, request.clone()).await?;
@@ -177,7 +183,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         });
         let reason = stay.value.override_reason.clone();
         if let Some(quote) = quote {
-            if let Some(booked) = book(&mut context, &desk, &mut form, quote, reason).await? {
+            if let Some(booked) = book(&mut context, &desk, &mut form, &mut portal, quote, reason).await? {
                 return Ok(booked);
             }
         } else if current.is_some() {
@@ -201,10 +207,13 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         quantity: stay::quantity(&fields, extra).unwrap_or(0),
     });
     let rows = request.iter().flat_map(|request| offers.iter().map(move |offer| (request, offer)));
+    let sold =
+        chosen.cloned().map(|quote| if is_of_portal { quote.without_compulsory_charges() } else { quote });
     let page = NewBookingPage {
         stay: stay.view(),
         form: form.view(),
         returning,
+        portal: PortalView::new(&portal),
         first_day: desk.today.plus_days(-LATE_ENTRY_DAYS).to_string(),
         is_late: request.as_ref().is_some_and(|request| request.stay.check_in() < desk.today),
         is_over: request.as_ref().is_some_and(|request| request.stay.check_out() <= desk.today),
@@ -216,7 +225,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         has_iban: desk.hotel.invoicing.iban.is_some(),
         is_replaced: was_chosen && current.is_none() && chosen.is_some(),
         suggested: chosen.map(plans).or(suggested).filter(|_| is_suggested),
-        total: chosen.map(|quote| Total::new(locale, quote, agreed, is_day_use)),
+        total: sold.map(|quote| Total::new(locale, &quote, agreed, is_day_use)),
     };
     desk.show(&mut context, Section::New, &text!(locale, "desk-new-booking"), &page)
 }
@@ -255,11 +264,17 @@ async fn book(
     context: &mut PageContext,
     desk: &Desk,
     form: &mut Form<Booking>,
+    of_portal: &mut Form<Entry>,
     quote: Quote,
     override_reason: Option<String>,
 ) -> Result<Option<Response>, PageError> {
     let booking = form.value.clone();
     let locale = context.locale;
+    let entry = portal::entry(context, of_portal);
+    if !of_portal.is_valid() {
+        form.fail(text!(locale, "desk-room-not-booked"), text!(locale, "form-check"));
+        return Ok(None);
+    }
     let mode = context.site.dependencies.bank.mode;
     let payment = match booking.payment {
         Payment::Deposit => DeskPayment::Deposit,
@@ -285,6 +300,7 @@ async fn book(
             payment_terms: booking.payment_terms,
             deposit_due_on: booking.deposit_due_on,
             option_until: booking.option_until,
+            portal: entry,
         },
         details: GuestDetails { language: booking.language, ..GuestDetails::default() },
         guest_names: booking.guest_names.lines().map(name).collect(),
@@ -296,6 +312,7 @@ async fn book(
     let result = context.client().call(&form.keyed(context, &desk.call), command).await;
     if let Err(Failure::Refused(refusal)) = &result {
         let why = words::refusal(context, refusal);
+        portal::reject(context, of_portal, refusal);
         match refusal {
             Refusal::RoomTaken { .. } => form.reject("/room", why),
             Refusal::Invalid(InvalidField::Total) => form.reject("/agreed_price", why),

@@ -1,7 +1,7 @@
 //! Front desk wording: statuses, and explanations of refusals.
 
 use contracts::reservations::{
-    Nights, Refusal, Reservation, RoomStatus, RoomWarning, Status, Stay, StayStatus,
+    Nights, Refusal, Reservation, RoomStatus, RoomWarning, Source, Status, Stay, StayStatus,
 };
 use domain::Date;
 use language::Language;
@@ -155,9 +155,25 @@ pub(super) fn mailed(context: &PageContext, email: &str, sent: String) -> (&'sta
     ("heed", text!(context.locale, "desk-mail-only-stored", email = email))
 }
 
+pub(super) const PORTALS: [&str; 5] = ["Booking.com", "Airbnb", "Expedia", "Vrbo", "Agoda"];
+
 /// The usual spelling of a well-known portal, which senders write in several ways.
 pub(super) fn portal(channel: &str) -> &str {
     let key = |name: &str| contracts::channels::booking_key(name, "");
-    let known = ["Booking.com", "Airbnb", "Expedia", "Vrbo", "Agoda"];
-    known.into_iter().find(|name| key(name) == key(channel)).unwrap_or(channel)
+    PORTALS.into_iter().find(|name| key(name) == key(channel)).unwrap_or(channel)
+}
+
+/// The portal of a booking, or its source in a former system.
+pub(super) fn portal_of(source: &Source) -> Option<&str> {
+    source.external_id().map(|(name, _)| name).filter(|name| !name.is_empty()).map(portal)
+}
+
+pub(super) fn source(locale: Locale, source: &Source) -> String {
+    match source {
+        Source::Website => text!(locale, "desk-source-website"),
+        Source::FrontDesk => text!(locale, "desk-source-front-desk"),
+        Source::Partner => text!(locale, "desk-source-partner"),
+        Source::Import { name: None, .. } => text!(locale, "desk-source-import"),
+        Source::Import { .. } | Source::Channel { .. } => portal(source.name()).to_owned(),
+    }
 }

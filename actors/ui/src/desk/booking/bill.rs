@@ -132,7 +132,7 @@ pub(super) struct Row {
     moved_from: Option<(String, String)>,
     /// A charge is reversed with one click.
     can_reverse: bool,
-    /// Of a discount, a waiver or a write-off: the form that reverses it, with a reason.
+    /// Of a discount, a waiver, a share or a write-off: the form that reverses it, with a reason.
     reversal: Option<FormView>,
     parts: Vec<Row>,
 }
@@ -286,6 +286,10 @@ impl<'a> Bill<'a> {
                 let persons = persons.unwrap_or(0) as u32;
                 Some(text!(locale, "desk-bill-waived", charges = charges, persons = persons))
             }
+            FolioItem::Share { to } if to != discount.payer => {
+                Some(format!("{charges}, {}", self.name_of(to)))
+            }
+            FolioItem::Share { .. } => Some(charges),
             _ if charges.is_empty() => None,
             _ => Some(text!(locale, "desk-bill-reduces", charges = charges)),
         }
@@ -324,6 +328,12 @@ impl<'a> Bill<'a> {
         }
         let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));
         let (text, parts) = match lines {
+            [_] if first.item == FolioItem::Collected => {
+                (text!(locale, "desk-bill-paid-to-portal"), Vec::new())
+            }
+            [_] if first.item == FolioItem::PaidAtChannel => {
+                (text!(locale, "desk-bill-paid-at-channel"), Vec::new())
+            }
             [_] => (guest_texts::folio_text(locale, &first.item, first.amount), Vec::new()),
             _ => (
                 nights.into_iter().chain(others).collect::<Vec<_>>().join(", "),
@@ -335,6 +345,8 @@ impl<'a> Bill<'a> {
         let former =
             former.filter(|_| lines.iter().all(|(own, line)| self.former_payer(*own, line) == former));
         let is_incidental = first.item.is_incidental();
+        let may_reverse =
+            if first.item.is_share() { self.desk.role.may(scope::BILLING_WRITE) } else { self.may_refund() };
         Row {
             value: lines.iter().map(|(number, _)| number.to_string()).collect::<Vec<_>>().join(","),
             room: first.stay.filter(|_| has_rooms).map(|stay| self.name_of(Payer::Guest(stay))),
@@ -351,7 +363,7 @@ impl<'a> Bill<'a> {
             is_split: first.is_split_away(),
             moved_from: former.map(|payer| (payer.to_string(), self.name_of(payer))),
             can_reverse: first.is_reversible() && is_incidental && first.by.is_some(),
-            reversal: (first.is_reversible() && !is_incidental && self.may_refund())
+            reversal: (first.is_reversible() && !is_incidental && may_reverse)
                 .then(|| corrections::reversal_form(self.context, number)),
             parts,
         }

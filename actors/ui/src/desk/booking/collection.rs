@@ -131,9 +131,11 @@ pub(super) async fn view(
         && reservation.folio.sum_of_guests(FolioItem::is_in_room_price) == 0;
     let names: BTreeSet<String> = if is_billed {
         BTreeSet::from([text!(locale, "schedule-company")])
-    } else if let (Source::Channel { name, .. }, Some(portal)) =
-        (&reservation.origin.source, &reservation.origin.portal)
+    } else if let Some(portal) = &reservation.origin.portal
+        && (matches!(reservation.origin.source, Source::Channel { .. })
+            || portal.payment != ChannelPayment::AtHotel)
     {
+        let name = reservation.origin.source.name();
         let terms = match portal.payment {
             ChannelPayment::AtChannel => "desk-paid-at-portal",
             ChannelPayment::VirtualCard => "desk-paid-by-virtual-card",

@@ -232,6 +232,7 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
         ExternalAmount::Fee => ("desk-correct-portal-fee", "desk-portal-fee-hint"),
         ExternalAmount::Collected => ("desk-correct-collected", "desk-collected-hint"),
         ExternalAmount::Commission => ("desk-correct-commission", "desk-commission-hint"),
+        ExternalAmount::Paid => ("desk-correct-paid", "desk-correct-paid-hint"),
         ExternalAmount::PaidBefore => ("desk-correct-paid-before", "desk-paid-before-hint"),
         ExternalAmount::PaidBackInCash => ("desk-pay-back-in-cash", "desk-pay-back-hint"),
         ExternalAmount::PaidBackByTransfer => ("desk-pay-back-by-transfer", "desk-pay-back-hint"),

@@ -1,18 +1,21 @@
-//! The inbox of the portals' bookings. Staff maps a room, sets a rate of exchange, or picks one side of a clash.
+//! The inbox of the portals' bookings. Staff maps a room, sets a rate of exchange, picks one side of a clash, or answers doubts.
 
 use std::time::Duration;
 
 use contracts::channels::{
-    ChannelMessage, Clash, ExchangeRate, GetMessage, GuestField, ListMessages, MessageStatus, Problem,
-    Resolution, ResolveMessage, Side, StaySummary,
+    ChannelAmounts, ChannelMessage, Clash, ExchangeRate, GetMessage, GuestField, ListMessages, MessageStatus,
+    Problem, Resolution, ResolveMessage, Side, StaySummary,
 };
+use contracts::reservations::BookingNumber;
 use contracts::scope;
+use domain::input::Amount;
 use domain::{ChannelMessageId, Date, Money, RoomTypeId};
 use group::Call;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::doubts;
 use crate::desk::frame::{Desk, Section};
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
@@ -31,6 +34,19 @@ struct InboxAnswer {
     room_type: Option<RoomTypeId>,
     #[input(Text<0, 14>, default)]
     rate: String,
+    /// The amounts that replace those that were read.
+    #[input(Option<Amount>)]
+    total: Option<i64>,
+    #[input(Option<Amount>)]
+    tourist_tax: Option<i64>,
+    #[input(Option<Amount>)]
+    collected: Option<i64>,
+    #[input(Option<Amount>)]
+    paid: Option<i64>,
+    #[input(Option<Amount>)]
+    fee: Option<i64>,
+    #[input(Option<Amount>)]
+    commission: Option<i64>,
     /// The buttons.
     #[input(default)]
     keep: bool,
@@ -38,6 +54,10 @@ struct InboxAnswer {
     take: bool,
     #[input(default)]
     dismiss: bool,
+    #[input(default)]
+    same: bool,
+    #[input(default)]
+    other: bool,
 }
 
 #[derive(Serialize)]
@@ -62,6 +82,7 @@ struct InboxMessage {
     href: Option<String>,
     stays: Vec<String>,
     is_cancelled: bool,
+    is_request: bool,
     is_overbooked: bool,
     status: String,
     tone: &'static str,
@@ -75,6 +96,7 @@ struct WaitingMessage {
     contacts: Vec<String>,
     questions: Vec<InboxQuestion>,
     clashes: Vec<InboxClash>,
+    pairs: Vec<InboxPair>,
     /// The problems that have no answer.
     faults: Vec<String>,
     /// For the buttons.
@@ -85,9 +107,19 @@ struct WaitingMessage {
 struct InboxQuestion {
     subject: String,
     is_rate: bool,
+    doubts: Option<doubts::DoubtsView>,
     text: String,
     label: String,
     form: FormView,
+}
+
+/// An import that may be the booking of the message.
+#[derive(Serialize)]
+struct InboxPair {
+    subject: String,
+    number: String,
+    href: String,
+    stay: String,
 }
 
 #[derive(Serialize)]
@@ -151,6 +183,9 @@ async fn resolve(
         _ if answer.dismiss => Ok(Resolution::Dismiss),
         _ if answer.keep => Ok(Resolution::Pick(Side::Desk)),
         _ if answer.take => Ok(Resolution::Pick(Side::Portal)),
+        Some(&Problem::Resembles { reservation, .. }) if answer.same != answer.other => {
+            Ok(Resolution::Pair { reservation, is_same: answer.same })
+        }
         Some(Problem::UnmappedRoom { room }) => {
             let room_type =
                 answer.room_type.filter(|id| desk.hotel.room_types.iter().any(|one| one.id == *id));
@@ -163,6 +198,17 @@ async fn resolve(
             let rate = ExchangeRate::parse(&answer.rate, from, to)
                 .filter(|_| !has_thousands(context.locale, &answer.rate));
             rate.map(Resolution::SetRate).ok_or(("/rate", "desk-inbox-rate-invalid"))
+        }
+        Some(Problem::NotUnderstood) => {
+            let money = |amount: Option<i64>| amount.map(|amount| Money::new(amount, desk.hotel.currency));
+            Ok(Resolution::Accept(Box::new(ChannelAmounts {
+                total: money(answer.total),
+                tourist_tax: money(answer.tourist_tax),
+                collected: money(answer.collected),
+                paid: money(answer.paid),
+                cancellation_fee: money(answer.fee),
+                commission: money(answer.commission),
+            })))
         }
         _ => return Ok(OUTDATED),
     };
@@ -198,7 +244,9 @@ fn subject_of(problem: &Problem) -> String {
     match problem {
         Problem::UnmappedRoom { room } => protocol::codec::hash128(&[room.as_bytes()]).to_string(),
         Problem::Currency { from, .. } => from.to_string(),
-        Problem::Clash(_) | Problem::Stays | Problem::Invalid(_) => String::new(),
+        Problem::Resembles { reservation, .. } => reservation.to_string(),
+        Problem::NotUnderstood => "doubts".to_owned(),
+        Problem::Clash(_) | Problem::Stays | Problem::Invalid(_) | Problem::Requested => String::new(),
     }
 }
 
@@ -206,7 +254,9 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
     let ChannelMessage { booking, outcome, decisions, .. } = message;
     let (status, tone) = match message.status {
         MessageStatus::Pending => ("desk-inbox-pending", ""),
+        MessageStatus::NeedsStaff if outcome.problems == [Problem::Requested] => ("desk-inbox-held", ""),
         MessageStatus::NeedsStaff => ("desk-inbox-needs-staff", "heed"),
+        MessageStatus::Applied if booking.is_history && outcome.is_old => ("desk-inbox-history", ""),
         MessageStatus::Applied if outcome.is_too_late => ("desk-inbox-too-late", "heed"),
         MessageStatus::Applied => ("desk-inbox-applied", "good"),
         MessageStatus::Dismissed => ("desk-inbox-dismissed", ""),
@@ -230,7 +280,8 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
         received: format::instant(locale, message.received_at, &desk.hotel.time_zone),
         href: outcome.reservation.map(|id| desk.href(&format!("/bookings/{id}"))),
         stays: stays.collect(),
-        is_cancelled: booking.is_cancelled,
+        is_cancelled: booking.is_cancelled(),
+        is_request: outcome.problems.contains(&Problem::Requested),
         is_overbooked: outcome.is_overbooked,
         status: text!(locale, status),
         tone,
@@ -262,6 +313,7 @@ fn with_problems(
     let mut empty = Form::<InboxAnswer>::new(context);
     let mut questions = Vec::new();
     let mut clashes = Vec::new();
+    let mut pairs = Vec::new();
     let mut faults = Vec::new();
     for (nth, problem) in message.outcome.problems.iter().enumerate() {
         let mut ask = |text, label| {
@@ -273,6 +325,7 @@ fn with_problems(
             questions.push(InboxQuestion {
                 subject,
                 is_rate,
+                doubts: (*problem == Problem::NotUnderstood).then(|| doubts::view(locale, &message.booking)),
                 text,
                 label,
                 form: form.view_for(format!("{}-{nth}", message.id)),
@@ -289,7 +342,21 @@ fn with_problems(
                 text!(locale, "desk-inbox-currency", from = from.code()),
                 text!(locale, "desk-inbox-rate", from = from.code(), to = to.code()),
             ),
+            Problem::NotUnderstood => ask(text!(locale, "desk-inbox-doubts"), String::new()),
+            Problem::Requested => {}
             Problem::Clash(found) => clashes.push(clash(locale, desk, found)),
+            Problem::Resembles { reservation, stay } => pairs.push(InboxPair {
+                subject: subject_of(problem),
+                number: BookingNumber::from(*reservation).to_string(),
+                href: desk.href(&format!("/bookings/{reservation}")),
+                stay: stay_text(
+                    locale,
+                    desk.room_type_name(stay.room_type),
+                    [stay.dates.check_in(), stay.dates.check_out()],
+                    stay.guests,
+                    stay.total,
+                ),
+            }),
             Problem::Stays => faults.push(text!(locale, "desk-inbox-invalid-stays")),
             Problem::Invalid(why) => faults.push(wording::for_staff(locale, why)),
         }
@@ -301,6 +368,7 @@ fn with_problems(
         contacts: contacts.into_iter().flatten().filter(|text| !text.is_empty()).cloned().collect(),
         questions,
         clashes,
+        pairs,
         faults,
         form: empty.view(),
     }

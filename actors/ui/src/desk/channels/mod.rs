@@ -1,5 +1,6 @@
 //! Selling on portals: the inbox of their bookings, their calendar feeds, and the connection to a channel manager.
 
+mod doubts;
 mod feeds;
 mod inbox;
 mod manager;

@@ -84,7 +84,10 @@ pub(in crate::desk) async fn invoice(
     let end = |one: &Uninvoiced| {
         let booking = booked.get(&one.reservation).filter(|booking| !booking.terms.is_day_use)?;
         let own = booking.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
-        own.map(|(.., line)| line.date.plus_days(i32::from(line.item.is_of_night()))).max()
+        own.map(|(.., line)| {
+            line.date.plus_days(i32::from(line.item.is_of_night() || booking.folio.splits_night(line)))
+        })
+        .max()
     };
     let row = |one: &Uninvoiced| UninvoicedRow {
         guest: booked.get(&one.reservation).map(|booking| booking.booker.guest.name.clone()),

@@ -1,11 +1,11 @@
 //! Guests and bookings as entries of lists. `desk/guests/rows.html` shows them.
 
-use contracts::reservations::{BookingNumber, ContactDetails, GuestRecord, Position, Reservation, Source};
+use contracts::reservations::{BookingNumber, ContactDetails, GuestRecord, Position, Reservation};
 use serde::Serialize;
 
 use crate::desk::frame::Desk;
 use crate::desk::words;
-use crate::kit::{Locale, PageContext, format, text};
+use crate::kit::{Locale, PageContext, format};
 
 #[derive(Serialize)]
 pub(in crate::desk) struct GuestRow {
@@ -57,7 +57,7 @@ impl BookingRow {
             room: words::rooms(found),
             arrival: format::day(locale, check_in),
             nights: found.last_day().0 - check_in.0,
-            source: source(locale, &found.origin.source),
+            source: words::source(locale, &found.origin.source),
             total: format::money(locale, found.total()),
             due: words::due(context, found),
             status: words::status_of(locale, found),
@@ -72,16 +72,6 @@ pub(in crate::desk) fn address(locale: Locale, details: &ContactDetails) -> Stri
     let town = town.join(" ");
     let parts = [details.address.as_deref(), Some(town.as_str()), country];
     parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
-}
-
-fn source(locale: Locale, source: &Source) -> String {
-    match source {
-        Source::Website => text!(locale, "desk-source-website"),
-        Source::FrontDesk => text!(locale, "desk-source-front-desk"),
-        Source::Partner => text!(locale, "desk-source-partner"),
-        Source::Import { name: None, .. } => text!(locale, "desk-source-import"),
-        Source::Import { .. } | Source::Channel { .. } => source.name().to_owned(),
-    }
 }
 
 /// Where a list of bookings goes on: the parameter `after` of the page's address.

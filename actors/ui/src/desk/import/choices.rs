@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use domain::Hotel;
 use input::{Input, List, Text};
 use serde::Serialize;
-use spreadsheets::import::{Choices, Layout, SKIP, STATUSES, Summary, status_title};
+use spreadsheets::import::{
+    Choices, Layout, NEW, RepeatedRows, SKIP, STATUSES, Summary, payment_titles, status_title,
+};
 use spreadsheets::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Sheet};
 
 use crate::kit::form::Choice;
@@ -46,6 +48,7 @@ impl ImportAnswers {
                 ("defaults", column) => _ = choices.defaults.insert(column.to_owned(), value),
                 ("date_order", _) => choices.date_order = value.parse().ok(),
                 ("decimal_mark", _) => choices.decimal_mark = value.parse().ok(),
+                ("repeated_rows", _) => choices.repeated_rows = value.parse().ok(),
                 _ => {}
             }
         }
@@ -100,8 +103,8 @@ impl ImportSelects {
             builder.add(name, &Question::Column, column.title(locale), headings, heading);
             let default = choices.defaults.get(name).map(String::as_str);
             let meanings = builder.meanings(name, None);
-            let is_offered =
-                builder.error(name, &Question::Default).is_some() || (name == "source" && heading.is_none());
+            let is_offered = builder.error(name, &Question::Default).is_some()
+                || (matches!(name, "source" | "payment_status") && heading.is_none());
             if (default.is_some() || is_offered) && !meanings.is_empty() {
                 let label = text!(locale, "desk-import-default", column = column.title(locale));
                 builder.add(
@@ -114,6 +117,12 @@ impl ImportSelects {
             }
         }
         builder.add_notation(layout);
+        if choices.repeated_rows.is_some() || builder.error("", &Question::RepeatedRows).is_some() {
+            let meanings = RepeatedRows::ALL.map(|one| Choice::new(one.name(), one.title(locale))).into();
+            let label = text!(locale, "desk-import-repeated-rows");
+            let chosen = choices.repeated_rows.map(RepeatedRows::name);
+            builder.add("", &Question::RepeatedRows, label, meanings, chosen);
+        }
         builder.add_values(choices, summary);
         builder.selects
     }
@@ -233,6 +242,9 @@ impl Builder<'_> {
             "room_type" => {
                 self.hotel.room_types.iter().map(|one| Choice::new(&one.name, &one.name)).collect()
             }
+            "paid" | "payment_status" | "payment_method" => {
+                payment_titles(locale).into_iter().map(|(name, title)| Choice::new(name, title)).collect()
+            }
             "source" => PORTALS.iter().map(|name| Choice::new(name, *name)).collect(),
             "country" => {
                 let codes = gazetteer::countries()
@@ -245,8 +257,13 @@ impl Builder<'_> {
                 countries.sort_by_cached_key(|country| language::folded(&country.label));
                 countries
             }
+            // A row that resembles a portal's booking.
+            "reference" => {
+                let same = Choice::new(SKIP, text!(locale, "desk-inbox-same"));
+                return vec![same, Choice::new(NEW, text!(locale, "desk-inbox-other"))];
+            }
             "adults" => return (1..=6).map(|adults: u8| Choice::new(adults, adults.to_string())).collect(),
-            "total" => return vec![Choice::new(0, "0")],
+            "total" | "night_price" => return vec![Choice::new(0, "0")],
             _ => return Vec::new(),
         };
         let skip = if matches!(column, "status" | "room_type") {

@@ -41,6 +41,8 @@ struct ImportPreview<'a> {
     text: &'a str,
     selects: ImportSelects,
     notes: Vec<String>,
+    warnings: Vec<String>,
+    unread_columns: Vec<String>,
     rows: Vec<ImportedStay<'a>>,
     created: u32,
     unchanged: u32,
@@ -59,6 +61,8 @@ struct ImportedStay<'a> {
     check_out: String,
     guests: usize,
     total: String,
+    /// That of its reservation, in the first row.
+    paid: Option<String>,
     status: String,
 }
 
@@ -104,6 +108,12 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
         text: &table.text,
         selects: ImportSelects::of(locale, &desk.hotel, &sheet, &choices, &layout, &summary),
         notes: table.guess.iter().cloned().chain(notes(locale, &summary)).collect(),
+        warnings: summary
+            .warnings
+            .iter()
+            .map(|(warning, lines)| with_lines(locale, warning, lines))
+            .collect(),
+        unread_columns: layout.unread_columns(),
         rows: shown.flat_map(|(line, reservation)| stays(locale, &desk, *line, reservation)).collect(),
         created: summary.created,
         unchanged: summary.unchanged,
@@ -139,16 +149,19 @@ fn error_text(locale: Locale, error: &LineError) -> String {
     text!(locale, "desk-import-error", place = format!("{}{column}", error.line), why = &error.detail)
 }
 
-fn notes(locale: Locale, summary: &Summary) -> Vec<String> {
-    let note = |(note, lines): (&String, &Vec<u64>)| match lines.len() {
-        0 => note.clone(),
+fn with_lines(locale: Locale, note: &str, lines: &[u64]) -> String {
+    match lines.len() {
+        0 => note.to_owned(),
         count => text!(locale, "desk-import-note", note = note, count = count, lines = some_lines(lines)),
-    };
+    }
+}
+
+fn notes(locale: Locale, summary: &Summary) -> Vec<String> {
     let countries = summary.meanings.iter().filter(|((column, _), _)| *column == "country");
     let countries: Vec<_> = countries.map(|((_, name), code)| format!("{name} → {code}")).collect();
     let countries = (!countries.is_empty())
         .then(|| text!(locale, "desk-import-countries", countries = countries.join(", ")));
-    summary.notes.iter().map(note).chain(countries).collect()
+    summary.notes.iter().map(|(note, lines)| with_lines(locale, note, lines)).chain(countries).collect()
 }
 
 fn stays<'a>(
@@ -158,7 +171,7 @@ fn stays<'a>(
     reservation: &'a ExternalReservation,
 ) -> Vec<ImportedStay<'a>> {
     let (source, number) = reservation.source.external_id().unwrap_or_default();
-    let rows = reservation.stays.iter().map(|stay| ImportedStay {
+    let rows = reservation.stays.iter().enumerate().map(|(nth, stay)| ImportedStay {
         line,
         source,
         number,
@@ -176,6 +189,10 @@ fn stays<'a>(
         ),
         guests: stay.adults as usize + stay.children.len(),
         total: format::amount(locale, stay.total, desk.hotel.currency),
+        paid: (nth == 0 && reservation.paid > 0).then(|| {
+            let amount = format::amount(locale, reservation.paid, desk.hotel.currency);
+            text!(locale, "desk-import-paid", amount = amount)
+        }),
         status: import::status_title(locale, reservation.status),
     });
     rows.collect()

@@ -136,6 +136,7 @@ impl Stay {
             company: self.company,
             block: None,
             overrides_restrictions: self.override_reason.is_some(),
+            includes_sold_out: false,
         })
     }
 }

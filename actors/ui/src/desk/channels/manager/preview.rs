@@ -1,6 +1,7 @@
 //! The third step: the calendar that the channel manager gets, and the button that switches the connection on.
 
 use contracts::channels::{ConnectionState, GetConnection, ListFeeds};
+use contracts::reservations::{BookingNumber, BookingPreview};
 use contracts::scope;
 use domain::{Date, Hotel, StayDates};
 use poem::{Response, handler};
@@ -22,6 +23,9 @@ struct ChannelPreviewPage<'a> {
     /// The channel manager's rooms that have no room type.
     unmapped: Vec<&'a str>,
     has_feeds: bool,
+    bookings: Option<PreviewedBookings>,
+    /// The bookings are still being read.
+    is_reading: bool,
     is_on: bool,
     /// That of the connection, so that only this mapping is switched on.
     version: u32,
@@ -35,6 +39,25 @@ struct PreviewedRoom<'a> {
     room_type: &'a str,
     rows: Vec<PreviewedRow>,
     notes: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct PreviewedBookings {
+    new: u32,
+    known: u32,
+    doubtful: u32,
+    pairs: Vec<PreviewedPair>,
+    is_partial: bool,
+}
+
+#[derive(Serialize)]
+struct PreviewedPair {
+    /// The portal and the number there.
+    name: String,
+    arrival: String,
+    /// These two are of the import.
+    number: String,
+    href: String,
 }
 
 #[derive(Serialize)]
@@ -61,6 +84,7 @@ pub(in crate::desk::channels) async fn show(
     let from = fields.one::<Date, _>("from");
     let previews =
         connection::preview(context.client(), &desk.call, hotel, (property, mapping), from).await?;
+    let bookings = connection::preview_bookings(context.client(), &desk.call, stored).await;
     let dates = || previews.iter().take(1).flat_map(|room| &room.projection.nights).map(|night| night.date);
     let rooms = previews.iter().map(|preview| {
         let notes = preview.projection.notes.iter().map(|note| words::note(locale, preview.room, note));
@@ -81,10 +105,23 @@ pub(in crate::desk::channels) async fn show(
         rooms: rooms.collect(),
         unmapped: unmapped.map(|room| room.name.as_str()).collect(),
         has_feeds,
+        is_reading: stored.is_reading && stored.state == ConnectionState::Off && bookings.is_none(),
+        bookings: bookings.map(|found| previewed(locale, &desk, &found)),
         is_on: stored.state == ConnectionState::On,
         version: stored.version,
     };
     desk.show(&mut context, Section::Channels, &text!(locale, "desk-sent"), &page)
+}
+
+fn previewed(locale: Locale, desk: &Desk, found: &BookingPreview) -> PreviewedBookings {
+    let pairs = found.pairs.iter().map(|pair| PreviewedPair {
+        name: format!("{} {}", crate::desk::words::portal(&pair.channel), pair.id),
+        arrival: format::day(locale, pair.check_in),
+        number: BookingNumber::from(pair.reservation).to_string(),
+        href: desk.href(&format!("/bookings/{}", pair.reservation)),
+    });
+    let BookingPreview { new, known, doubtful, is_partial, .. } = *found;
+    PreviewedBookings { new, known, doubtful, pairs: pairs.collect(), is_partial }
 }
 
 /// The free rooms, each price, and the restrictions that any of the nights has.

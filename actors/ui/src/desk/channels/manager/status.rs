@@ -1,8 +1,8 @@
 //! The status of the connection, and its buttons.
 
 use contracts::channels::{
-    CompareConnection, ConnectionState, Difference, Disconnect, FailureKind, GetConnection, ListFeeds,
-    UpdateConnection,
+    CloseConnection, CompareConnection, ConnectionState, Difference, Disconnect, FailureKind, GetConnection,
+    ListFeeds, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::scope;
 use input::{Input, Int};
@@ -22,6 +22,7 @@ struct ConnectionPage<'a> {
     has_properties: bool,
     is_connecting: bool,
     is_on: bool,
+    is_closing: bool,
     /// This server is not the live one.
     is_paused: bool,
     has_feeds: bool,
@@ -69,6 +70,8 @@ enum ConnectionAction {
     Compare,
     On,
     Off,
+    Close,
+    Rekey,
     Disconnect,
 }
 
@@ -105,6 +108,7 @@ pub(in crate::desk::channels) async fn show(mut context: PageContext) -> Result<
         has_properties: !stored.properties.is_empty(),
         is_connecting: stored.state == ConnectionState::Connecting,
         is_on: stored.state == ConnectionState::On,
+        is_closing: stored.is_closing,
         is_paused: context.site.installation.as_ref().is_some_and(|server| server.is_paused()),
         has_feeds,
         is_comparing: stored.is_reading || stored.is_comparing,
@@ -128,7 +132,7 @@ pub(in crate::desk::channels) async fn show(mut context: PageContext) -> Result<
         webhook_url: connection::webhook_url(
             &dependencies.public_url,
             &dependencies.channel_webhooks,
-            hotel.id,
+            &stored,
         ),
     };
     desk.show(&mut context, Section::Channels, &text!(locale, "desk-channels-manager"), &page)
@@ -154,6 +158,13 @@ pub(in crate::desk::channels) async fn act(
         ConnectionAction::Off => {
             client.call(call, switch(false)).await.map(|_| "desk-connection-switched-off")
         }
+        ConnectionAction::Close => {
+            client.call(call, CloseConnection { hotel, expect }).await.map(|_| "desk-connection-closing")
+        }
+        ConnectionAction::Rekey => client
+            .call(call, ReplaceWebhookKey { hotel, expect })
+            .await
+            .map(|_| "desk-connection-key-replaced"),
         ConnectionAction::Disconnect => {
             client.call(call, Disconnect { hotel, expect }).await.map(|()| "desk-connection-removed")
         }

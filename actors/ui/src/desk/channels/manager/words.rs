@@ -1,6 +1,6 @@
 //! The words for a connection's failures and differences, and for the notes of its preview.
 
-use contracts::channels::{ConnectionFailure, DifferenceKind, FailureKind, RemoteRoom};
+use contracts::channels::{ConnectionFailure, DifferenceKind, FailureKind, MissCause, RemoteRoom};
 use contracts::reservations::InexpressibleRule;
 use domain::{Currency, Money};
 use use_cases::channel_rates::Note;
@@ -61,6 +61,11 @@ pub(super) fn difference(
         DifferenceKind::Price { price: id, ours, theirs } => {
             values(price(locale, room, id), money(*ours), money(*theirs))
         }
+        DifferenceKind::Refused(MissCause::FewerRooms) => text!(locale, "desk-difference-fewer-rooms"),
+        DifferenceKind::Refused(MissCause::MoreRooms) => text!(locale, "desk-difference-more-rooms"),
+        DifferenceKind::Refused(MissCause::Restrictions) => text!(locale, "desk-difference-own-restrictions"),
+        DifferenceKind::Refused(MissCause::OtherPrice) => text!(locale, "desk-difference-other-price"),
+        DifferenceKind::Refused(MissCause::PriceKept) => text!(locale, "desk-difference-price-kept"),
         DifferenceKind::Restrictions => text!(locale, "desk-difference-restrictions"),
         DifferenceKind::BookingMissed { channel, id } => booking("desk-difference-missed", channel, id),
         DifferenceKind::BookingGone { channel, id } => booking("desk-difference-gone", channel, id),
@@ -75,6 +80,8 @@ pub(super) fn note(locale: Locale, room: &RemoteRoom, note: &Note) -> String {
     match note {
         Note::OtherCurrency => text!(locale, "desk-sent-other-currency"),
         Note::FewerUnits { units } => text!(locale, "desk-sent-fewer-units", units = *units),
+        Note::Shared { rooms } => text!(locale, "desk-sent-shared", rooms = *rooms),
+        Note::StayLimits => text!(locale, "desk-sent-stay-limits"),
         Note::SleepsMore { sleeps } => text!(locale, "desk-sent-sleeps-more", sleeps = *sleeps),
         Note::StayThrough => text!(locale, "desk-sent-stay-through"),
         Note::NotOnSale { price } => text!(locale, "desk-sent-not-on-sale", price = name(price)),
