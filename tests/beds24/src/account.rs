@@ -8,8 +8,9 @@ use serde_json::{Value, json};
 
 use crate::bookings::Booking;
 use crate::calendar::Room;
+use crate::guests::Terms;
 use crate::http::{Request, Response, admits, remove, utc};
-use crate::tokens::Tokens;
+use crate::tokens::{Rotation, Tokens};
 
 const CREDIT_PERIOD_MS: i64 = 300_000;
 const RANGES_PER_CREDIT: usize = 500;
@@ -22,11 +23,14 @@ pub struct Account {
     pub(crate) properties: BTreeMap<u64, Value>,
     pub(crate) rooms: BTreeMap<u64, Room>,
     pub(crate) bookings: BTreeMap<u64, Booking>,
+    /// Those of the bookings that [`Account::act_as_guest`] has made, by the portal's number.
+    pub(crate) terms: BTreeMap<String, Terms>,
     pub(crate) faults: VecDeque<Fault>,
+    pub(crate) hang: Option<Hang>,
     pub(crate) webhooks: Vec<Request>,
     pub(crate) traffic: Traffic,
     credits_used: usize,
-    credits_reset_ms: i64,
+    pub(crate) credits_reset_ms: i64,
 }
 
 /// A failure of one request. The README describes each.
@@ -45,15 +49,31 @@ impl Fault {
         [Self::Unavailable, Self::LostReply, Self::Truncated, Self::ErrorInside, Self::Ignored];
 }
 
+/// The request that gets no response.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Hang {
+    path: String,
+    method: Option<String>,
+    /// So many matching requests are answered first.
+    #[serde(default)]
+    skip: usize,
+}
+
 #[derive(serde::Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Settings {
-    credit_limit: usize,
+    pub credit_limit: usize,
     pub page_size: usize,
     today: Option<Date>,
     down: bool,
     openapi_headers: bool,
     pub record: bool,
+    rotation: Rotation,
+    /// The beginnings of the names of the calendar's fields that `null` does not clear.
+    pub ignored_nulls: Vec<String>,
+    pub keeps_prices: bool,
+    pub caps_inventory: bool,
 }
 
 impl Default for Settings {
@@ -65,6 +85,10 @@ impl Default for Settings {
             down: false,
             openapi_headers: false,
             record: false,
+            rotation: Rotation::OnUse,
+            ignored_nulls: vec!["minStay".to_owned(), "maxStay".to_owned()],
+            keeps_prices: false,
+            caps_inventory: true,
         }
     }
 }
@@ -73,6 +97,10 @@ impl Default for Settings {
 pub(crate) struct Traffic {
     requests: u64,
     throttled: u64,
+    writes: u64,
+    credits: usize,
+    rotations: u64,
+    hanging: u64,
     pub exchanges: Vec<Value>,
 }
 
@@ -112,28 +140,53 @@ impl Account {
         std::mem::take(&mut self.webhooks)
     }
 
-    /// The `numAvail` of a night.
+    /// The rooms that are on sale on a night: none, unless it has a price.
     pub fn available(&self, room: u64, night: Date) -> i64 {
-        self.rooms[&room].free(night)
+        self.rooms[&room].show(night)["numAvail"].as_i64().unwrap_or(0)
     }
 
     pub(crate) fn today(&self, now_ms: i64) -> Date {
         self.settings.today.unwrap_or_else(|| utc(now_ms).date())
     }
 
-    fn within_credits(&mut self, now_ms: i64, request: &Request, fault: Option<Fault>) -> Response {
+    /// Whether this is the request that the action `hang` has chosen.
+    pub(crate) fn hangs(&mut self, request: &Request) -> bool {
+        let matches = |hang: &&mut Hang| {
+            hang.path == request.path() && hang.method.as_ref().is_none_or(|method| *method == request.method)
+        };
+        let Some(hang) = self.hang.as_mut().filter(matches) else { return false };
+        if hang.skip > 0 {
+            hang.skip -= 1;
+            return false;
+        }
+        self.hang = None;
+        self.traffic.hanging += 1;
+        true
+    }
+
+    pub(crate) fn credits_left(&self, now_ms: i64) -> usize {
+        let used = if now_ms < self.credits_reset_ms { self.credits_used } else { 0 };
+        self.settings.credit_limit.saturating_sub(used)
+    }
+
+    pub(crate) fn spend(&mut self, now_ms: i64, credits: usize) {
         if now_ms >= self.credits_reset_ms {
             (self.credits_used, self.credits_reset_ms) = (0, now_ms + CREDIT_PERIOD_MS);
         }
+        self.credits_used += credits;
+    }
+
+    fn within_credits(&mut self, now_ms: i64, request: &Request, fault: Option<Fault>) -> Response {
         let limit = self.settings.credit_limit;
-        let (cost, mut response) = if self.credits_used >= limit {
+        let (cost, mut response) = if self.credits_left(now_ms) == 0 {
             self.traffic.throttled += 1;
             (0, Response::error(429, "Credit limit exceeded"))
         } else {
             let cost = 1 + request.body.matches("\"from\"").count() / RANGES_PER_CREDIT;
             (cost, self.route(now_ms, request, fault).unwrap_or_else(|refusal| refusal))
         };
-        self.credits_used += cost;
+        self.spend(now_ms, cost);
+        self.traffic.credits += cost;
         let names: &[&str] = if self.settings.openapi_headers {
             &[
                 "x-fivemincreditlimit-remaining",
@@ -145,7 +198,7 @@ impl Account {
             &["x-five-min-limit-remaining", "x-five-min-limit-resets-in", "x-request-cost"]
         };
         let resets_in = ((self.credits_reset_ms - now_ms) as usize).div_ceil(1000);
-        let values = [limit.saturating_sub(self.credits_used), resets_in, cost, limit];
+        let values = [self.credits_left(now_ms), resets_in, cost, limit];
         response
             .headers
             .extend(names.iter().zip(values).map(|(name, value)| (name.to_string(), value.to_string())));
@@ -154,13 +207,19 @@ impl Account {
 
     fn route(&mut self, now_ms: i64, request: &Request, fault: Option<Fault>) -> Result<Response, Response> {
         let (token, refresh) = (request.header("token"), request.header("refreshToken"));
+        self.tokens.note_use(token);
+        self.tokens.note_use(refresh);
         let ok = |body: Value| Response::json(200, &body);
         match (request.method.as_str(), request.path()) {
             ("GET", _) if fault == Some(Fault::ErrorInside) => {
                 Err(Response { status: 200, ..Response::error(500, "Could not process the request") })
             }
             ("GET", "/authentication/setup") => self.tokens.set_up(now_ms, request.header("code")).map(ok),
-            ("GET", "/authentication/token") => self.tokens.renew(now_ms, refresh).map(ok),
+            ("GET", "/authentication/token") => {
+                let reply = self.tokens.renew(now_ms, refresh, self.settings.rotation)?;
+                self.traffic.rotations += u64::from(self.settings.rotation != Rotation::Never);
+                Ok(ok(reply))
+            }
             ("DELETE", "/authentication/token") => self.tokens.delete(refresh),
             ("GET", "/authentication/details") => Ok(ok(self.tokens.details(now_ms, token))),
             ("GET", "/properties") => {
@@ -176,6 +235,7 @@ impl Account {
             }
             ("POST", "/inventory/rooms/calendar") => {
                 self.tokens.check(now_ms, token, "write", "inventory")?;
+                self.traffic.writes += 1;
                 self.write_calendar(now_ms, request, fault)
             }
             _ => Err(Response::error(404, "The stand-in does not have this operation")),

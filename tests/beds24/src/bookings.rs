@@ -35,6 +35,27 @@ impl Booking {
         dates(self.arrival).take_while(|night| *night < self.departure)
     }
 
+    /// The portal's number, or else its own id.
+    pub fn number(&self) -> String {
+        if self.reference.is_empty() { self.id.to_string() } else { self.reference.clone() }
+    }
+
+    pub fn is_sale(&self) -> bool {
+        matches!(&*self.status, "new" | "confirmed") && self.fields["subStatus"] != "waitlist"
+    }
+
+    /// The status under which it is listed.
+    fn listed_status(&self) -> &str {
+        if STATUSES.contains(&self.status.as_str()) { &self.status } else { "confirmed" }
+    }
+
+    /// Its fields in the API and in webhooks.
+    fn shown(&self) -> Value {
+        let mut shown = merged(self.fields.clone(), &self.fields["shown"]);
+        remove(&mut shown, "shown");
+        shown
+    }
+
     fn rooms_taken(&self, room: u64, night: Date) -> i64 {
         let counts = room == self.room && !matches!(&*self.status, "cancelled" | "inquiry");
         if counts && (self.arrival..self.departure).contains(&night) { self.quantity } else { 0 }
@@ -78,7 +99,7 @@ impl Account {
                 && admits(&ids, &booking.id)
                 && admits(&masters, &booking.master.unwrap_or(0))
                 && admits(&references, &booking.reference)
-                && (statuses.contains(&booking.status)
+                && (statuses.iter().any(|status| status == booking.listed_status())
                     || statuses.is_empty() && booking.status != "cancelled")
         };
         let parts = [
@@ -90,16 +111,17 @@ impl Account {
         ];
         let found: Vec<_> = self.bookings.values().rev().filter(matches).collect();
         query.page("booking", self.settings.page_size, &found, |booking| {
-            let mut shown = booking.fields.clone();
+            let mut shown = booking.shown();
             parts.iter().filter(|(is_shown, _)| !is_shown).for_each(|(_, names)| remove(&mut shown, names));
             shown
         })
     }
 
     pub(crate) fn book(&mut self, now_ms: i64, order: &Value) -> Result<Value, String> {
-        let reference: &str = field(order, "reference")?;
-        let channel = CHANNELS.into_iter().find(|(name, ..)| order["channel"] == *name);
-        let (channel, source_id, source) = channel.ok_or("unknown channel")?;
+        let reference = field::<Option<&str>>(order, "reference")?.unwrap_or("");
+        let channel: &str = field(order, "channel")?;
+        let known = CHANNELS.into_iter().find(|(name, ..)| *name == channel);
+        let (_, source_id, source) = known.unwrap_or((channel, 0, channel));
         let mut group = self.with_reference(reference);
         let mut added: Vec<Booking> = Vec::new();
         for (id, given) in (FIRST_ID + self.bookings.len() as u64..).zip(field::<Vec<Value>>(order, "rooms")?)
@@ -146,10 +168,13 @@ impl Account {
         Ok(self.bookings[&id].fields.clone())
     }
 
-    pub(crate) fn cancel(&mut self, now_ms: i64, reference: &str) -> Result<Value, String> {
-        let ids = self.with_reference(reference);
+    pub(crate) fn cancel(&mut self, now_ms: i64, order: &Value) -> Result<Value, String> {
+        let ids = self.with_reference(field(order, "reference")?);
         for id in &ids {
-            self.modify(now_ms, &json!({ "id": id, "status": "cancelled" }))?;
+            let usual = json!({ "id": id, "status": "cancelled", "price": 0, "commission": 0 });
+            let mut changes = merged(usual, order);
+            remove(&mut changes, "reference");
+            self.modify(now_ms, &changes)?;
         }
         if ids.is_empty() { Err("unknown booking".to_owned()) } else { Ok(json!({ "ids": ids })) }
     }
@@ -157,7 +182,7 @@ impl Account {
     fn with_reference(&self, reference: &str) -> Vec<u64> {
         self.bookings
             .values()
-            .filter(|booking| booking.reference == reference)
+            .filter(|booking| !reference.is_empty() && booking.reference == reference)
             .map(|booking| booking.id)
             .collect()
     }
@@ -172,8 +197,10 @@ impl Account {
         } else if fields["cancelTime"].is_null() {
             fields["cancelTime"] = fields["modifiedTime"].clone();
         }
+        let id = field(&fields, "id")?;
+        complete_items(id, &mut fields);
         Ok(Booking {
-            id: field(&fields, "id")?,
+            id,
             master: field(&fields, "masterId")?,
             property,
             room,
@@ -200,9 +227,9 @@ impl Account {
 
     /// Queues the webhook of the booking's property, in version 2 without personal data.
     fn announce(&mut self, id: u64) {
-        let Booking { property, fields, .. } = &self.bookings[&id];
-        let webhook = &self.properties[property]["webhooks"];
+        let webhook = &self.properties[&self.bookings[&id].property]["webhooks"];
         let Some(url) = webhook["url"].as_str() else { return };
+        let fields = self.bookings[&id].shown();
         let mut booking = fields.clone();
         remove(&mut booking, &format!("{PERSONAL} invoiceItems infoItems"));
         if let Some(booking) = booking.as_object_mut() {
@@ -222,6 +249,21 @@ impl Account {
             self.traffic.exchanges.push(json!({ "webhook": request }));
         }
         self.webhooks.push(request);
+    }
+}
+
+/// Gives each invoice item and info item the fields that it lacks. A payment has a quantity of -1, so its total is negative.
+fn complete_items(booking: u64, fields: &mut Value) {
+    for (id, item) in (booking * 100..).zip(fields["invoiceItems"].as_array_mut().into_iter().flatten()) {
+        let quantity = item["qty"].as_f64().unwrap_or(if item["type"] == "payment" { -1.0 } else { 1.0 });
+        let total = item["amount"].as_f64().map(|amount| number((quantity * amount * 100.0).round() / 100.0));
+        let usual = json!({
+            "id": id, "bookingId": booking, "description": "", "status": "", "vatRate": 0, "qty": number(quantity), "lineTotal": total,
+        });
+        *item = merged(usual, item);
+    }
+    for (id, item) in (booking * 100..).zip(fields["infoItems"].as_array_mut().into_iter().flatten()) {
+        *item = merged(json!({ "id": id, "bookingId": booking, "text": "" }), item);
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use serde_json::{Value, json};
 
-use crate::account::{Account, Fault};
+use crate::account::{Account, Fault, Settings};
 use crate::http::{Request, Response, admits, dates, field};
 
 const BODY_BYTES_MAX: usize = 1_000_000;
@@ -23,11 +23,13 @@ const INCLUDES: [(&str, &str); 6] = [
     ("includePrices", "price"),
 ];
 
+#[derive(Default)]
 pub(crate) struct Room {
     pub property: u64,
-    pub quantity: i64,
-    pub min_stay: i64,
-    pub max_stay: i64,
+    quantity: i64,
+    min_stay: i64,
+    max_stay: i64,
+    has_price_rule: bool,
     pub days: BTreeMap<Date, Day>,
 }
 
@@ -70,12 +72,13 @@ impl Change {
             _ => {
                 let slot: usize =
                     name.strip_prefix("price")?.parse().ok().filter(|slot| (1..=PRICES).contains(slot))?;
-                Self::Price(slot - 1, number(0.0, f64::MAX)?)
+                Self::Price(slot - 1, number(0.0, f64::MAX)?.filter(|price| *price > 0.0))
             }
         })
     }
 
-    fn apply(self, day: &mut Day) {
+    /// `rooms_max` is the most that can be booked or free.
+    fn apply(self, day: &mut Day, rooms_max: i64) {
         match self {
             Self::Override(restriction) => {
                 if day.restriction == Some("blackout") && restriction != day.restriction {
@@ -83,7 +86,9 @@ impl Change {
                 }
                 day.restriction = restriction;
             }
-            Self::Available(free) => day.inventory = free.map(|free| free + day.booked),
+            Self::Available(free) => {
+                day.inventory = free.map(|free| (free + day.booked).min(rooms_max.max(day.booked)));
+            }
             Self::MinStay(nights) => day.min_stay = nights,
             Self::MaxStay(nights) => day.max_stay = nights,
             Self::Multiplier(multiplier) => day.multiplier = multiplier,
@@ -93,6 +98,20 @@ impl Change {
 }
 
 impl Room {
+    pub fn of(property: u64) -> Self {
+        Self { property, ..Self::default() }
+    }
+
+    /// Takes the limits from the room's fields in the API.
+    pub fn configure(&mut self, fields: &Value) -> Result<(), String> {
+        self.quantity = field(fields, "qty")?;
+        self.min_stay = fields["minStay"].as_i64().unwrap_or(1);
+        self.max_stay = fields["maxStay"].as_i64().unwrap_or(364);
+        let mut rules = fields["priceRules"].as_array().into_iter().flatten();
+        self.has_price_rule = rules.any(|rule| rule["name"] != "" || !rule["priceFor"].is_null());
+        Ok(())
+    }
+
     pub fn free(&self, date: Date) -> i64 {
         match self.days.get(&date) {
             None => self.quantity,
@@ -104,10 +123,11 @@ impl Room {
     pub fn show(&self, date: Date) -> Value {
         let unset = Day::default();
         let day = self.days.get(&date).unwrap_or(&unset);
+        let free = if day.prices.iter().any(Option::is_some) { self.free(date) } else { 0 };
         let mut shown = json!({
-            "numAvail": self.free(date),
-            "minStay": day.min_stay.unwrap_or(self.min_stay),
-            "maxStay": day.max_stay.unwrap_or(self.max_stay),
+            "numAvail": free,
+            "minStay": day.min_stay.unwrap_or(1).max(self.min_stay),
+            "maxStay": day.max_stay.unwrap_or(i64::MAX).min(self.max_stay),
             "multiplier": number(day.multiplier.unwrap_or(1.0)),
             "override": day.restriction.unwrap_or("none"),
         });
@@ -142,20 +162,32 @@ impl Room {
     }
 
     /// Returns whether past dates were skipped, or the name of an invalid field.
-    fn write<'a>(&mut self, today: Date, range: &'a Value) -> Result<bool, &'a str> {
+    fn write<'a>(&mut self, settings: &Settings, today: Date, range: &'a Value) -> Result<bool, &'a str> {
         let from: Date = field(range, "from").map_err(|_| "from")?;
         let to: Date = field(range, "to").ok().filter(|to| *to >= from).ok_or("to")?;
         let mut changes = Vec::new();
         for (name, value) in range.as_object().into_iter().flatten() {
-            if name != "from" && name != "to" {
-                changes.push(Change::read(name, value).ok_or(name.as_str())?);
+            if name == "from" || name == "to" {
+                continue;
+            }
+            let change = Change::read(name, value).ok_or(name.as_str())?;
+            let is_ignored = match change {
+                Change::Available(_) => !self.has_price_rule,
+                Change::Price(_, None) if settings.keeps_prices => true,
+                _ => {
+                    value.is_null() && settings.ignored_nulls.iter().any(|one| name.starts_with(one.as_str()))
+                }
+            };
+            if !is_ignored {
+                changes.push(change);
             }
         }
+        let rooms_max = if settings.caps_inventory { self.quantity } else { i64::MAX };
         // The end of a blackout resets the availability, unless the same range sets it.
         changes.sort_by_key(|change| !matches!(change, Change::Override(_)));
         for date in dates(from.max(today)).take_while(|date| *date <= to) {
             let day = self.days.entry(date).or_default();
-            changes.iter().for_each(|change| change.apply(day));
+            changes.iter().for_each(|change| change.apply(day, rooms_max));
         }
         Ok(from < today)
     }
@@ -216,7 +248,7 @@ impl Account {
             _ => (ranges.len(), json!({ "success": true })),
         };
         for range in &ranges[..applied] {
-            match room.write(today, range) {
+            match room.write(&self.settings, today, range) {
                 Ok(false) => {}
                 Ok(true) => reply["warnings"] = note("from", "past dates were skipped"),
                 Err(field) => reply = failure(field, "invalid"),

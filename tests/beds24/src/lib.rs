@@ -1,4 +1,5 @@
-//! A stand-in for the channel manager Beds24, written from its documents. The README lists the control API and the assumptions.
+//! A stand-in for the channel manager Beds24, written from its documents and from public reports. The README lists the control API,
+//! the sources and the assumptions.
 //!
 //! [`Account`] has no I/O, clock or randomness, so seeded tests can run it. [`Server`] serves it over HTTP.
 //!
@@ -14,6 +15,6 @@ mod server;
 mod tokens;
 
 pub use account::{Account, Fault};
-pub use guests::Stay;
+pub use guests::{Amounts, Stay};
 pub use http::{Request, Response};
 pub use server::Server;

@@ -101,7 +101,12 @@ impl Shared {
                     .collect(),
                 body,
             };
-            self.account().handle(now_ms(), &request)
+            let response = self.account().handle(now_ms(), &request);
+            let hangs = self.account().hangs(&request);
+            if hangs {
+                std::future::pending::<()>().await;
+            }
+            response
         };
         let head =
             poem::Response::builder().status(StatusCode::from_u16(response.status).expect("a valid status"));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::http::Response;
@@ -20,10 +21,21 @@ pub(crate) struct Tokens {
     pub access: BTreeMap<String, Grant>,
 }
 
+/// Whether a refresh replaces the refresh token, and when the old one ends.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Rotation {
+    Never,
+    OnUse,
+    AtOnce,
+}
+
 #[derive(Clone)]
 pub(crate) struct Grant {
     scopes: Vec<String>,
     until_ms: i64,
+    /// The refresh token that ends when this token is used.
+    replaces: Option<String>,
 }
 
 impl Grant {
@@ -37,7 +49,7 @@ impl Tokens {
     pub fn invite(&mut self, now_ms: i64, scopes: Option<Vec<String>>) -> String {
         let scopes = scopes.unwrap_or_else(|| CATEGORIES.map(|category| format!("all:{category}")).into());
         let code = self.secret("invite");
-        self.invites.insert(code.clone(), Grant { scopes, until_ms: now_ms + DAY_MS });
+        self.invites.insert(code.clone(), Grant { scopes, until_ms: now_ms + DAY_MS, replaces: None });
         code
     }
 
@@ -46,18 +58,37 @@ impl Tokens {
         let grant = grant.ok_or_else(|| Response::invalid("code"))?;
         let refresh = self.secret("refresh");
         self.refresh.insert(refresh.clone(), grant);
-        let mut reply = self.renew(now_ms, &refresh)?;
+        let mut reply = self.renew(now_ms, &refresh, Rotation::Never)?;
         reply["refreshToken"] = refresh.into();
         Ok(reply)
     }
 
-    pub fn renew(&mut self, now_ms: i64, refresh: &str) -> Result<Value, Response> {
+    pub fn renew(&mut self, now_ms: i64, refresh: &str, rotation: Rotation) -> Result<Value, Response> {
         let token = self.secret("access");
         let grant =
             self.refresh.get_mut(refresh).filter(|grant| now_ms < grant.until_ms).ok_or_else(not_valid)?;
         grant.until_ms = now_ms + REFRESH_MS;
-        self.access.insert(token.clone(), Grant { scopes: grant.scopes.clone(), until_ms: now_ms + DAY_MS });
-        Ok(json!({ "token": token, "expiresIn": DAY_MS / 1000 }))
+        let grant =
+            Grant { replaces: (rotation != Rotation::Never).then(|| refresh.to_owned()), ..grant.clone() };
+        let mut reply = json!({ "token": token, "expiresIn": DAY_MS / 1000 });
+        if rotation != Rotation::Never {
+            let next = self.secret("refresh");
+            self.refresh.insert(next.clone(), grant.clone());
+            reply["refreshToken"] = next.into();
+        }
+        if rotation == Rotation::AtOnce {
+            self.refresh.remove(refresh);
+        }
+        self.access.insert(token, Grant { until_ms: now_ms + DAY_MS, ..grant });
+        Ok(reply)
+    }
+
+    /// Ends the refresh token that `token` has replaced.
+    pub fn note_use(&mut self, token: &str) {
+        let grant = self.access.get(token).or_else(|| self.refresh.get(token));
+        if let Some(replaced) = grant.and_then(|grant| grant.replaces.clone()) {
+            self.refresh.remove(&replaced);
+        }
     }
 
     pub fn delete(&mut self, refresh: &str) -> Result<Response, Response> {
