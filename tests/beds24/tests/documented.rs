@@ -1,4 +1,4 @@
-//! The stand-in has the documented limits, so that an adapter which ignores one fails its tests.
+//! The stand-in has the documented limits and the reported behaviour, so that an adapter which ignores one fails its tests.
 
 use beds24_stand_in::{Account, Request};
 use serde_json::{Value, json};
@@ -58,10 +58,16 @@ impl Hotel {
         )
     }
 
+    fn read(&mut self, name: &str) -> Value {
+        let (_, page) = self.get(
+            "/inventory/rooms/calendar?startDate=2026-12-01&endDate=2026-12-01&includeNumAvail=true&includeMinStay=true\
+             &includeMaxStay=true&includePrices=true",
+        );
+        page["data"][0]["calendar"][0][name].clone()
+    }
+
     fn free(&mut self) -> Value {
-        let (_, page) = self
-            .get("/inventory/rooms/calendar?startDate=2026-12-01&endDate=2026-12-01&includeNumAvail=true");
-        page["data"][0]["calendar"][0]["numAvail"].clone()
+        self.read("numAvail")
     }
 }
 
@@ -93,6 +99,7 @@ fn credits_last_five_minutes() {
 #[test]
 fn availability_follows_bookings_and_the_end_of_a_blackout() {
     let mut hotel = Hotel::new(Value::Null);
+    hotel.write("price1", json!(90));
     hotel.write("numAvail", json!(1));
     assert_eq!(hotel.book("1", 2), "sold out");
     hotel.book("1", 1);
@@ -103,6 +110,60 @@ fn availability_follows_bookings_and_the_end_of_a_blackout() {
     hotel.write("override", json!("blackout"));
     hotel.write("override", json!("none"));
     assert_eq!(hotel.free(), 3);
+}
+
+#[test]
+fn values_are_clamped_or_ignored_without_an_error() {
+    let mut hotel = Hotel::new(Value::Null);
+    hotel.control("room", json!({ "id": ROOM, "minStay": 2, "maxStay": 14 }));
+    hotel.book("1", 1);
+    for (written, value, read, expected) in [
+        ("numAvail", json!(1), "numAvail", json!(0)),
+        ("price1", json!(90), "numAvail", json!(1)),
+        ("numAvail", json!(3), "numAvail", json!(2)),
+        ("minStay", json!(1), "minStay", json!(2)),
+        ("maxStay", json!(60), "maxStay", json!(14)),
+        ("maxStay", json!(7), "maxStay", json!(7)),
+        ("maxStay", Value::Null, "maxStay", json!(7)),
+        ("price1", Value::Null, "numAvail", json!(0)),
+    ] {
+        assert_eq!(hotel.write(written, value).1, json!([{ "success": true }]));
+        assert_eq!(hotel.read(read), expected, "after {written}");
+    }
+    hotel.control("settings", json!({ "ignoredNulls": ["price"] }));
+    for (value, expected) in [(json!(90), json!(90)), (Value::Null, json!(90)), (json!(0), Value::Null)] {
+        hotel.write("price1", value);
+        assert_eq!(hotel.read("price1"), expected);
+    }
+}
+
+#[test]
+fn a_replaced_refresh_token_ends_when_the_new_tokens_are_used_or_at_once() {
+    let mut hotel = Hotel::new(Value::Null);
+    let first = hotel.secrets.clone();
+    let (_, second) = hotel.get("/authentication/token");
+    assert_ne!(second["refreshToken"], first["refreshToken"]);
+    assert_eq!(hotel.get("/authentication/token").0, 200, "a lost reply does no harm");
+    hotel.secrets = second.clone();
+    assert_eq!(hotel.get("/properties").0, 200);
+    hotel.secrets = first;
+    assert_eq!(hotel.get("/authentication/token").0, 401);
+    hotel.secrets = second;
+    hotel.control("settings", json!({ "rotation": "atOnce" }));
+    assert_eq!([(); 2].map(|()| hotel.get("/authentication/token").0), [200, 401]);
+}
+
+#[test]
+fn a_payment_has_a_negative_total_and_a_cancellation_no_price() {
+    let mut hotel = Hotel::new(Value::Null);
+    let id = hotel.book("1", 1)["ids"][0].clone();
+    let items = [json!({ "type": "payment", "subType": 202, "amount": 30 })];
+    hotel
+        .control("modify", json!({ "id": id, "price": 200, "invoiceItems": items, "shown": { "id": null } }));
+    hotel.control("cancel", json!({ "reference": "1" }));
+    let (_, page) = hotel.get("/bookings?status=cancelled&includeInvoiceItems=true");
+    let row = &page["data"][0];
+    assert_eq!(json!([row["id"], row["price"], row["invoiceItems"][0]["lineTotal"]]), json!([null, 0, -30]));
 }
 
 #[test]

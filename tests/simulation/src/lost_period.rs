@@ -68,6 +68,7 @@ impl World {
             changed_room: None,
             block: None,
             overrides_restrictions: false,
+            includes_sold_out: false,
             company: None,
         };
         let offers = self.call::<Reservations, _>(&who, request)?.map_err(refused)?.offers;

@@ -3,40 +3,54 @@
 use std::ops::Bound::Unbounded;
 use std::time::Duration;
 
-use contracts::channels::{
-    Connect, DifferenceKind, Disconnect, FailureKind, PokeConnection, Provider, UpdateConnection,
-};
+use contracts::channels::{Connect, DifferenceKind, FailureKind, PokeConnection, Provider, UpdateConnection};
 use contracts::reservations::{CalendarChange, Nights, SetCalendar};
 use group::engine::Entry;
 use protocol::Principal;
 use serde_json::{Value, json};
 use token::Seal;
 
-use super::hotel::{Hotel, id, staff};
+use super::hotel::{Hotel, Setup, id, staff};
 use super::network::Network;
 
-const DOUBLE: u64 = 50_001;
+pub const DOUBLE: u64 = 50_001;
+
+/// Runs a case of the usual hotel. The calendars agree before it, and the bookings afterwards.
+pub fn case(steps: impl AsyncFnOnce(&Hotel, &Network, &Seal)) {
+    case_with(Setup::default(), async |hotel, network, secrets| {
+        hotel.compare_calendars().unwrap();
+        assert_eq!(hotel.connection().differences, []);
+        steps(hotel, network, secrets).await;
+        hotel.compare_bookings().unwrap();
+    });
+}
 
 /// Runs a case after the first sync, and after its nights were last read back.
-fn case(steps: impl AsyncFnOnce(&Hotel, &Network, &Seal)) {
+pub fn case_with(setup: Setup, steps: impl AsyncFnOnce(&Hotel, &Network, &Seal)) {
+    bare(async |network, secrets| {
+        let hotel = Hotel::connect_with(network.clone(), secrets, setup).await;
+        wait(150).await;
+        steps(&hotel, network, secrets).await;
+    });
+}
+
+/// Runs a case that begins without a hotel, and checks the invariants afterwards.
+pub fn bare(steps: impl AsyncFnOnce(&Network, &Seal)) {
     let play = async |network: &Network, secrets: &Seal| {
         network.control("settings", json!({ "pageSize": 100, "creditLimit": 100, "record": true }));
-        let hotel = Hotel::connect(network.clone(), secrets).await;
-        wait(150).await;
-        hotel.compare_calendars()?;
-        assert_eq!(hotel.connection().differences, []);
-        steps(&hotel, network, secrets).await;
+        steps(network, secrets).await;
         assert_eq!(network.groups.channels.engine.violations().unwrap(), [""; 0]);
-        hotel.compare_bookings()
+        assert_eq!(network.groups.reservations.engine.violations().unwrap(), [""; 0]);
+        Ok::<usize, String>(0)
     };
     super::run_with(0, None, false, play).unwrap();
 }
 
-async fn wait(secs: u64) {
+pub async fn wait(secs: u64) {
     tokio::time::sleep(Duration::from_secs(secs)).await;
 }
 
-fn night(hotel: &Hotel, network: &Network) -> Value {
+pub fn night(hotel: &Hotel, network: &Network) -> Value {
     let date = hotel.today().plus_days(9).civil();
     network.control("calendar", json!({ "roomId": DOUBLE, "from": date, "to": date }))[0].take()
 }
@@ -161,8 +175,8 @@ fn a_room_that_leaves_the_mapping_is_closed_and_keeps_its_bookings() {
         network.groups.channels.call(&staff(), request).unwrap();
         wait(150).await;
         let night = night(hotel, network);
-        assert_eq!((&night["numAvail"], &night["price1"]), (&json!(0), &Value::Null));
-        network.groups.channels.call(&staff(), Disconnect { hotel: id(), expect: None }).unwrap();
+        assert_eq!((&night["inventory"], &night["price1"]), (&json!(0), &Value::Null));
+        hotel.disconnect();
     });
 }
 
@@ -197,5 +211,17 @@ fn a_corrected_number_makes_no_second_booking() {
             assert_eq!(night(hotel, network)["numAvail"], free);
         }
         hotel.compare_bookings().unwrap();
+    });
+}
+
+#[test]
+fn a_booking_that_is_made_while_the_connection_is_off_arrives_afterwards() {
+    case(async |hotel, network, _| {
+        hotel.switch_off();
+        book(hotel, network);
+        wait(300).await;
+        assert!(hotel.reservation("4001").is_none());
+        hotel.switch_on(hotel.mapping());
+        wait(60).await;
     });
 }

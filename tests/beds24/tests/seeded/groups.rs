@@ -62,14 +62,19 @@ impl<S: Service> Group<S> {
 
     /// The leader dies, or is cut off and goes on with its effects.
     pub fn lose_leader(&self, secs_max: usize) {
-        let (mut leader, dies) = (self.leader.lock(), self.seed.fails(50));
+        self.replace_leader(self.seed.fails(50), self.seed.fault_end(secs_max));
+    }
+
+    /// The leader dies, also after everything has healed. The next one begins a second later.
+    pub fn crash(&self) {
+        self.replace_leader(true, Instant::now() + Duration::from_secs(1));
+    }
+
+    fn replace_leader(&self, dies: bool, elected_at: Instant) {
+        let mut leader = self.leader.lock();
         self.seed.note(format_args!("{} loses its leader, which dies: {dies}", S::Contract::SERVICE));
         leader.effects.values().filter(|_| dies).for_each(AbortHandle::abort);
-        *leader = Leader {
-            term: leader.term + 1,
-            elected_at: self.seed.fault_end(secs_max),
-            effects: BTreeMap::new(),
-        };
+        *leader = Leader { term: leader.term + 1, elected_at, effects: BTreeMap::new() };
         self.changes.send_replace(());
     }
 

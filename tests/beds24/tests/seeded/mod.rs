@@ -1,11 +1,17 @@
 //! `channels` and `reservations` against the stand-in, under faults, on simulated time. A minute after the last fault, no portal booking
-//! is lost or doubled, and the calendars agree.
+//! is lost or doubled, each has its money, and the calendars agree.
 //!
 //! `CHANNEL_SEEDS` sets the number of seeds. `CHANNEL_SEED` runs one, and prints its trace.
 
 mod cases;
+mod closing;
+mod compare;
 mod groups;
 mod hotel;
+mod live_calendar;
+mod live_credits;
+mod live_money;
+mod live_past;
 mod network;
 mod seed;
 
@@ -19,17 +25,21 @@ use token::{ClusterKey, Seal};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use groups::{Group, Groups};
-use hotel::Hotel;
+use hotel::{Hotel, Setup};
 use network::Network;
 use seed::Seed;
 
 const AGREE_WITHIN: Duration = Duration::from_secs(60);
+/// The time after agreement in which writes are counted, and the most that may come: for a new last night, or as late retries.
+const QUIET_FOR: Duration = Duration::from_secs(120);
+const QUIET_WRITES_MAX: u64 = 3;
 
 /// A deliberate defect, to prove that it is found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Sabotage {
     BookingsAreHidden,
     NumbersChange,
+    PaymentsAreHidden,
     WritesAreIgnored,
 }
 
@@ -63,6 +73,7 @@ fn deliberate_defects_are_found() {
         (Sabotage::BookingsAreHidden, "is lost"),
         (Sabotage::BookingsAreHidden, "is unread"),
         (Sabotage::NumbersChange, "is doubled"),
+        (Sabotage::PaymentsAreHidden, "the money differs"),
         (Sabotage::WritesAreIgnored, "the calendars differ"),
     ] {
         assert!(
@@ -97,6 +108,7 @@ async fn run_with(
         sabotage,
         unread: Arc::default(),
         violation: Arc::default(),
+        crash: Arc::default(),
     };
     let page_size = [8, 100][seed.below(2)];
     // Small pages need more credits than Beds24's usual limit has.
@@ -116,7 +128,13 @@ async fn run_with(
 
 async fn play(network: &Network, secrets: &Seal) -> Result<usize, String> {
     let Network { seed, groups, .. } = network;
-    let mut hotel = Hotel::connect(network.clone(), secrets).await;
+    if seed.below(3) == 0 {
+        network.control("settings", json!({ "ignoredNulls": ["minStay", "maxStay", "price"] }));
+    }
+    let max_stay = [None, Some(14), Some(365)][seed.below(3)];
+    let setup =
+        Setup { room: json!({ "maxStay": max_stay }), has_webhook: seed.below(3) > 0, ..Setup::default() };
+    let mut hotel = Hotel::connect_with(network.clone(), secrets, setup).await;
     // In the other runs, the faults meet the first sync.
     if seed.below(3) > 0 {
         sleep(Duration::from_secs(10)).await;
@@ -131,8 +149,8 @@ async fn play(network: &Network, secrets: &Seal) -> Result<usize, String> {
             0..2 => *network.down_until.lock() = seed.fault_end(45 * pace * pace),
             2..5 => groups.channels.lose_leader([3, 40 * pace][seed.below(2)]),
             5..8 => groups.reservations.lose_leader([3, 40 * pace][seed.below(2)]),
-            8 => drop(network.control("revoke", json!({}))),
-            9..50 if groups.reservations.has_leader() => hotel.act(),
+            8..10 => drop(network.control("revoke", json!({}))),
+            10..50 if groups.reservations.has_leader() => hotel.act(),
             _ => network.act(first),
         }
         seed.pause([600, 12_000 * pace][seed.below(2)]).await;
@@ -141,8 +159,15 @@ async fn play(network: &Network, secrets: &Seal) -> Result<usize, String> {
     sleep_until(heals_at + AGREE_WITHIN).await;
     seed.note(format_args!("{:?}", hotel.connection()));
     let bookings = hotel.compare_bookings();
-    let found = [bookings.clone().err(), hotel.compare_calendars().err(), network.violation.lock().take()];
+    let found = [bookings.clone().err(), hotel.compare_rooms().err(), hotel.compare_calendars().err()];
     let mut violations: Vec<_> = found.into_iter().flatten().collect();
+    violations.extend(network.violation.lock().take());
+    let writes = || network.control("traffic", json!({}))["writes"].as_u64().unwrap();
+    let before = writes();
+    sleep(QUIET_FOR).await;
+    let repeated = writes() - before;
+    violations
+        .extend((repeated > QUIET_WRITES_MAX).then(|| format!("{repeated} writes follow without a change")));
     violations.extend(groups.channels.engine.violations().unwrap());
     violations.extend(groups.reservations.engine.violations().unwrap());
     if violations.is_empty() { bookings } else { Err(violations.join("; ")) }

@@ -8,6 +8,7 @@ use beds24_stand_in::{Account, Fault, Request, Response};
 use channels::{HttpRequest, HttpResponse, Transport};
 use contracts::channels::PokeConnection;
 use contracts::reservations::GetChannelReservation;
+use domain::HotelId;
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use protocol::Principal;
@@ -23,6 +24,9 @@ const TIMEOUT: Duration = Duration::from_secs(20);
 /// No exchange takes longer from its poll to its write.
 const UNREAD_MAX: Duration = Duration::from_secs(60);
 
+/// Selects the request at which the leader of `channels` dies.
+pub type Crash = Box<dyn Fn(&Request) -> bool + Send>;
+
 #[derive(Clone)]
 pub struct Network {
     pub seed: Arc<Seed>,
@@ -36,6 +40,7 @@ pub struct Network {
     /// When each booking was made, by its number, until it is found among the reservations.
     pub unread: Arc<Mutex<BTreeMap<String, Option<Instant>>>>,
     pub violation: Arc<Mutex<Option<String>>>,
+    pub crash: Arc<Mutex<Option<Crash>>>,
 }
 
 impl Network {
@@ -45,6 +50,25 @@ impl Network {
 
     pub fn control(&self, name: &str, body: Value) -> Value {
         self.account.lock().control(self.now_ms(), name, &body).unwrap()
+    }
+
+    /// Delivers the webhooks that are waiting, at once. The address of each ends with its hotel's reference.
+    pub fn send_webhooks(&self) {
+        let webhooks = self.account.lock().take_webhooks();
+        for webhook in webhooks {
+            let hotel = HotelId::of_reference(webhook.url.rsplit('/').next().unwrap());
+            self.groups.channels.call(&Principal::service("channels"), PokeConnection { hotel }).unwrap();
+        }
+    }
+
+    /// The leader of `channels` dies when Beds24 has applied the next request that matches, and never sees the response.
+    pub fn crash_at(&self, matches: impl Fn(&Request) -> bool + Send + 'static) {
+        *self.crash.lock() = Some(Box::new(matches));
+    }
+
+    /// Whether the request of [`Network::crash_at`] has come.
+    pub fn has_crashed(&self) -> bool {
+        self.crash.lock().is_none()
     }
 
     /// A portal's guest acts, and each webhook is delivered up to twice.
@@ -134,12 +158,22 @@ impl Network {
         let Request { method, url, body, .. } = request;
         self.seed
             .note(format_args!("{method} {url} {body} {fault:?} → {} {}", response.status, response.body));
+        let crashes = self.crash.lock().take_if(|matches| matches(request)).is_some();
+        if crashes {
+            self.groups.channels.crash();
+        } else if url.contains("/authentication/token") && self.seed.fails(50) {
+            // The next request is the first with the new tokens, and so ends the old ones.
+            self.crash_at(|_| true);
+        }
         match self.sabotage {
             Some(Sabotage::BookingsAreHidden) if url.contains("/bookings") => {
                 response.body = r#"{"success":true,"pages":{"nextPageExists":false},"data":[]}"#.to_owned();
             }
             Some(Sabotage::NumbersChange) if self.seed.fails(50) => {
                 response.body = response.body.replace(r#""apiReference":"P"#, r#""apiReference":"Q"#);
+            }
+            Some(Sabotage::PaymentsAreHidden) => {
+                response.body = response.body.replace(r#""invoiceItems""#, r#""hidden""#);
             }
             _ => {}
         }

@@ -3,8 +3,8 @@
 
 use channels::Channels;
 use contracts::channels::{
-    ChannelBooking, ChannelPayment, ChannelStay, ChannelTouristTax, DeliverBooking, ListMessages,
-    MessageStatus, Resolution, ResolveMessage, Side,
+    ChannelBooking, ChannelPayment, ChannelStatus, ChannelStay, DeliverBooking, ListMessages, MessageStatus,
+    Resolution, ResolveMessage, Side,
 };
 use contracts::reservations::{
     CompanyKind, ListCompanies, Reservation, ReverseCompanyPayment, WriteOffCompanyItem, WriteOffKind,
@@ -65,23 +65,24 @@ impl World {
             nights: Vec::new(),
             guest_name: None,
         };
-        let is_cancelled = self.rng.chance(30);
+        let others = [ChannelStatus::Cancelled, ChannelStatus::NoShow, ChannelStatus::Requested];
+        let status = others.get(self.rng.below(7)).copied().unwrap_or_default();
+        let is_cancelled = matches!(status, ChannelStatus::Cancelled | ChannelStatus::NoShow);
         let money = |amount| Money::new(amount, found.currency);
         let payments = [ChannelPayment::AtHotel, ChannelPayment::AtChannel, ChannelPayment::VirtualCard];
         let booking = ChannelBooking {
             channel: "portal".into(),
             id: self.rng.below(2).to_string(),
             revision: self.rng.below(9) as u64,
-            is_cancelled,
+            status,
             guest: found.booker.guest.clone(),
-            country: None,
-            requests: None,
             stays: vec![stay],
             cancellation_fee: (is_cancelled && self.rng.chance(50)).then(|| money(9_000)),
             commission: self.rng.chance(80).then(|| money(4_500)),
             collected: self.rng.chance(30).then(|| money(10_000)),
             payment: payments[self.rng.below(payments.len())],
-            tourist_tax: ChannelTouristTax::AsConfigured,
+            paid: self.rng.chance(20).then(|| money(5_000)),
+            ..ChannelBooking::default()
         };
         self.send::<Channels>(&manager, DeliverBooking { hotel, booking, expect: None }.into()).map(drop)
     }

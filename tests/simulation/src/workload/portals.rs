@@ -1,6 +1,6 @@
 //! A hotel that sells through a channel manager. The other steps leave it alone, so its reservations must equal the portals' bookings.
 
-use beds24_stand_in::Stay;
+use beds24_stand_in::{Amounts, Stay};
 use channels::Channels;
 use contracts::channels::{
     CompareConnection, Connect, Disconnect, Mapping, PokeConnection, Provider, RateMapping, RoomMapping,
@@ -49,11 +49,7 @@ impl World {
         let property = program
             .beds24
             .control("property", json!({ "name": "Inn", "currency": "EUR", "roomTypes": rooms }))?;
-        let invite = program.beds24.control("invite", json!({}))?;
-        let sealed_code = program.channel_secrets().seal(invite["code"].as_str().unwrap_or_default(), None);
-        self.call::<Channels, _>(&staff, Connect { hotel, provider: Provider::Beds24, sealed_code })?
-            .map_err(refused)?;
-        self.settle()?;
+        self.paste_invite_code()?;
         let rates =
             vec![RateMapping { price: "1".into(), rate_plan: RatePlanId::of_name(room_type, "Flexible") }];
         let rooms = vec![RoomMapping { room: ROOM.to_string(), room_type, rates }];
@@ -67,7 +63,7 @@ impl World {
         Ok(())
     }
 
-    /// A portal's guest books, changes or cancels, often with a webhook; or staff closes or opens a night.
+    /// A portal's guest requests, books, changes or cancels, often with a webhook; or staff closes or opens a night.
     pub fn use_portal(&mut self) -> Result<(), Violation> {
         let (hotel, room_type) = ids();
         if self.rng.chance(25) {
@@ -92,6 +88,8 @@ impl World {
         }
         let (hotel, _) = ids();
         if self.recovered {
+            // The recovered refresh token may have been replaced since.
+            self.paste_invite_code()?;
             // A comparison returns lost bookings, but the inbox drops a repeat for a quarter of an hour.
             self.cluster.jump(16 * 60)?;
             self.call::<Channels, _>(&administrator(), CompareConnection { hotel })?.map_err(refused)?;
@@ -106,6 +104,19 @@ impl World {
             self.settle()?;
         }
         self.call::<Channels, _>(&administrator(), Disconnect { hotel, expect: None })?.map_err(refused)
+    }
+
+    fn paste_invite_code(&mut self) -> Result<(), Violation> {
+        let ((hotel, _), program) = (ids(), self.cluster.program.clone());
+        let invite = program.beds24.control("invite", json!({}))?;
+        let sealed_code = program.channel_secrets().seal(invite["code"].as_str().unwrap_or_default(), None);
+        self.call::<Channels, _>(
+            &administrator(),
+            Connect { hotel, provider: Provider::Beds24, sealed_code },
+        )?
+        .map_err(refused)?;
+        self.settle()?;
+        Ok(())
     }
 
     fn compare_with_channel_manager(&mut self) -> Result<(), Violation> {
@@ -123,9 +134,15 @@ impl World {
                         price: stay.nights.iter().map(|night| night.price).sum(),
                     }
                 });
+            let totals = reservation.totals();
             found.push((
                 reservation.origin.source.external_id().unwrap_or_default().1.to_owned(),
                 stays.collect(),
+                Amounts {
+                    charges: totals.charges,
+                    collected: reservation.folio.collected(),
+                    due: totals.balance,
+                },
             ));
         }
         let ari = self
@@ -133,10 +150,12 @@ impl World {
             .map_err(refused)?;
         let account = &self.cluster.program.beds24.lock().account;
         account.compare(found)?;
-        for (date, night) in (FIRST_NIGHT.0..).map(Date).zip(ari.nights) {
+        for (at, (date, night)) in (FIRST_NIGHT.0..).map(Date).zip(&ari.nights).enumerate() {
+            let is_open = ari.plans.iter().any(|plan| !plan.nights[at].restrictions.closed);
+            let ours = if is_open { i64::from(night.available) } else { 0 };
             let theirs = account.available(ROOM, date.civil());
-            if theirs.max(0) != i64::from(night.available) {
-                return Err(format!("{date} has {} free rooms, and {theirs} at Beds24", night.available));
+            if theirs.max(0) != ours {
+                return Err(format!("{date} has {ours} rooms on sale, and {theirs} at Beds24"));
             }
         }
         Ok(())
