@@ -33,7 +33,8 @@ OF_METHOD = {
     "voucher": "liabilities:vouchers",
     "moved_credit": "moved_credit",
 }
-MONEY = (*OF_METHOD.values(), "card_clearing", "disputes")
+CHANNEL_CLEARING = "clearing:channel_manager"
+MONEY = (*OF_METHOD.values(), "card_clearing", "disputes", CHANNEL_CLEARING)
 
 
 class Books(Comparison):
@@ -194,6 +195,7 @@ def _balances(account: Account, ledger: Ledger) -> tuple[Counter[str], Counter[i
         opening=account.paid_elsewhere + account.paid_back - account.collected,
         transfers=-account.paid_back,
     )
+    sums[CHANNEL_CLEARING] += account.paid_at_channel
     for method, amount in account.desk_payments:
         sums[OF_METHOD[method]] += amount
     for kind, amount in account.write_offs:

@@ -2,7 +2,9 @@
 
 import csv
 import io
-from typing import Protocol
+import uuid
+from typing import Any, Protocol
+from urllib.parse import urlencode
 
 from auberge import models
 
@@ -96,8 +98,12 @@ class Portal:
 
     def book(self, site: Installation, account: Account) -> str:
         booking, stay = account.booking, account.stay
+        if account.awaits_message:
+            return self._enter_by_hand(site, account)
         if booking.reference in site.beds24.references:
             enter_at_beds24(site, [account])
+            if booking.case == "not understood":
+                self._accept(site, booking.reference)
             return self._wait_until_applied(site, "booking.com", account)
         room = {
             "check_in": str(stay.check_in),
@@ -128,6 +134,28 @@ class Portal:
 
     def cancel(self, site: Installation, account: Account, id_: str) -> None:
         self.book(site, account)
+
+    def _enter_by_hand(self, site: Installation, account: Account) -> str:
+        booking = account.booking
+        commission = euros(booking.stated_commission * account.stated_nights).model_dump()
+        request = {
+            "offer": site.offer(site.desk, booking, account.stay).offer,
+            "guest": {"name": booking.name, "email": booking.email},
+            "payment": "at_hotel",
+            "agreed_price": euros(account.rooms).model_dump(),
+            "portal": {"channel": "booking.com", "external_id": booking.reference, "commission": commission},
+        }
+        return str(site.clerk.insist("POST", "reservations", request, key=str(uuid.uuid4())).json()["id"])
+
+    def _accept(self, site: Installation, reference: str) -> None:
+        message = wait_for_message(site, reference, ["not_understood"])
+        try:
+            site.clerk.post(f"channel-messages/{message['id']}/resolve", {"action": "accept"})
+        except Failure as error:
+            # The repeat of a request whose response was lost finds nothing to answer.
+            if ": 409 " not in str(error):
+                raise
+        wait_for_message(site, reference, [])
 
     def _wait_until_applied(self, site: Installation, channel: str, account: Account) -> str:
         stay = account.stay
@@ -186,6 +214,38 @@ CHANNELS: dict[str, Channel] = {
 def enter_at_beds24(site: Installation, accounts: list[Account]) -> None:
     if sum(site.beds24.enter(one) for one in accounts if one.booking.reference in site.beds24.references):
         site.call_webhook()
+
+
+def send_message(site: Installation, account: Account, id_: str | None) -> None:
+    """One that makes no new reservation. `id_` is the one that it has to find."""
+    enter_at_beds24(site, [account])
+    message = wait_for_message(site, account.booking.reference, ["requested"] * (account.status == "requested"))
+    if message.get("reservation_id") != id_:
+        raise Failure(f"the portal's message has the reservation {message.get('reservation_id')}, and not {id_}")
+
+
+def problems(message: Any) -> list[str]:
+    return [problem["kind"] for problem in message["problems"]]
+
+
+def wait_for_message(site: Installation, reference: str, expected: list[str]) -> Any:
+    """Until it waits for staff with the `expected` problems, or is applied if there are none."""
+    status, found = "needs_staff" if expected else "applied", None
+    for _ in attempts(STUCK_SECS):
+        found = _latest_message(site, reference)
+        if found and (found["status"], problems(found)) == (status, expected):
+            return found
+    raise Failure(f"the portal's message does not become {status} with {expected}: {found}")
+
+
+def _latest_message(site: Installation, reference: str) -> Any:
+    query = {"limit": "100"}
+    while page := site.receptionist.find(f"channel-messages?{urlencode(query)}"):
+        found = next((one for one in page["items"] if one["external_id"] == reference), None)
+        if found or not page.get("next_cursor"):
+            return found
+        query["cursor"] = page["next_cursor"]
+    return None
 
 
 def import_all(site: Installation, accounts: list[Account]) -> None:

@@ -67,6 +67,7 @@ LISTS_OF_BOOKINGS: dict[str, Callable[[Account, date], bool]] = {
     "owed to guest": lambda one, _: one.balance < 0,
     "dispute": lambda one, _: one.disputed > 0,
     "portal amount": lambda one, _: one.has_portal_question,
+    "virtual card": lambda one, today: one.due_from_virtual_card > 0 and one.virtual_card_from <= today,
     "missing invoice": lambda one, today: one.lacks_invoice and one.status_date < today,
 }
 
@@ -78,8 +79,9 @@ def listed(ledger: Ledger, name: str) -> list[Account]:
 
 
 def rooms_taken(ledger: Ledger) -> Counter[tuple[str, date]]:
-    """Held, sold or blocked."""
+    """Held, requested, sold or blocked."""
     booked = Counter((room.stay.room_type, night) for room in _all_rooms(ledger) for night in room.prices)
+    booked.update((one.stay.room_type, night) for one in ledger.requests.values() for night in one.stay.nights)
     return booked + ledger.blocked()
 
 
@@ -148,6 +150,7 @@ class NightAudit(Comparison):
             "owed to guest",
             "dispute",
             "portal amount",
+            "virtual card",
             "missing invoice",
         )
         tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
@@ -180,7 +183,7 @@ class Inventory(Comparison):
         }
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        check_outs = (account.stay.check_out for account in ledger.accounts.values())
+        check_outs = (account.stay.check_out for account in (ledger.accounts | ledger.requests).values())
         last = max(ledger.today, *check_outs, *(night for _, night in ledger.blocked())) + 2 * DAY
         names = {room_type.id: room_type.name for room_type in site.room_types.values()}
         return {
@@ -215,7 +218,7 @@ class Folios(Comparison):
                 "payment": -one.paid_by_card - one.paid_at_desk,
                 "write_off": -one.written_off,
                 "chargeback": one.charged_back,
-                "paid_elsewhere": -one.paid_elsewhere,
+                "paid_elsewhere": -one.paid_elsewhere - one.paid_at_channel,
                 "balance": one.balance,
                 "due on account": one.on_account,
             }

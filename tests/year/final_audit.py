@@ -21,7 +21,7 @@ LOADER = Path(__file__).parent.parent / "third_party" / "books.py"
 
 
 def differences(site: Installation, ledger: Ledger, books: Books, stories: list[Story]) -> list[str]:
-    found = _balances_left(site, ledger, stories)
+    found = _balances_left(site, ledger, stories) + _portals_left(site, ledger)
     recorded, tomorrow = dict(books.hashes), ledger.today + DAY
     site.advance(datetime.combine(tomorrow, MORNING))
     wait_for("the last day to close", lambda: books.read_closed_days(site) == tomorrow)
@@ -40,10 +40,9 @@ def differences(site: Installation, ledger: Ledger, books: Books, stories: list[
 
 def _balances_left(site: Installation, ledger: Ledger, stories: list[Story]) -> list[str]:
     """Only a booking whose story is not over may have one, and its company or portal. No account may have an open item."""
+    timed = {reference for reference, account in ledger.accounts.items() if account.timer}
     going_on = [
-        one.booking
-        for one in stories
-        if one.steps[-1][0].date() > ledger.today or ledger.accounts[one.booking.reference].timer
+        one.booking for one in stories if one.steps[-1][0].date() > ledger.today or one.booking.reference in timed
     ]
     parties = {party.name for booking in going_on if (party := booking.company or booking.portal)}
     excused, found = parties | {booking.reference for booking in going_on}, []
@@ -59,6 +58,29 @@ def _balances_left(site: Installation, ledger: Ledger, stories: list[Story]) -> 
     )
     debtors = site.accountant.properties.get_receivables_report(site.id).companies
     return found + [f"{debtor.name}: its account is not settled: {debtor.ages}" for debtor in debtors]
+
+
+def _portals_left(site: Installation, ledger: Ledger) -> list[str]:
+    """Each portal's account is at zero after its payouts and commission. Only stays that have not ended are in no settlement."""
+    found, api, today = [], site.accountant.properties, ledger.today
+    for portal, own in ledger.receivables.items():
+        if portal.kind != "portal":
+            continue
+        id_ = site.company_id(portal)
+        left = api.get_company_statement(site.id, id_, from_=today.replace(day=1), to=today).closing_balance.amount
+        unsettled = site.books.get(f"companies/{id_}/account").json()["unsettled_total"]["amount"]
+        items = [one.items[portal] for one in ledger.accounts.values() if portal in one.items and not one.has_ended]
+        to_come = sum(collected - commission for collected, commission in items)
+        collected, commission = (sum(item[part] for item in own.settled.values()) for part in (0, 1))
+        paid_out, written_off = -own.sum_of("payment", "refund"), -own.sum_of("write_off")
+        print(
+            f"{portal}: collected {collected}, commission {commission}, paid {paid_out}, written off {written_off}, left {left}"
+        )
+        if left or collected - commission != paid_out + written_off:
+            found.append(f"{portal}: its account does not end at zero")
+        if unsettled != to_come:
+            found.append(f"{portal}: {unsettled} is in no settlement, and its stays that go on have {to_come}")
+    return found
 
 
 def _by_beancount(site: Installation, books: Books, python: str) -> Counter[str]:

@@ -29,6 +29,8 @@ TOURIST_TAX = 200
 TOURIST_TAX_NIGHTS_MAX = 7
 CARD_CHARGE_MIN = 50
 PORTAL_COMMISSION_PERCENT = 15
+# A part of the price that a portal collects, or that the guest pays at Beds24.
+PORTAL_DEPOSIT = 3000
 # The payment terms that the desk chooses for a deposit by transfer. The rest is paid at the hotel.
 TRANSFER = "Transfer"
 TRANSFER_PERCENT = 30

@@ -71,6 +71,7 @@ class Installation:
         self.settings = self._plain("Settings", "hotel:write")
         self.channel_manager = self._plain("Channel manager", "channel:write")
         self.receptionist = self._plain("Receptionist", "reservations:read")
+        self.clerk = self._plain("Clerk", "desk:write refunds:write")
         self.connector = self._plain("Connector", "connections:write")
         self.follower = self._of_hotel("Follower of the feed", "reservations:read payments:read")
         by_name = {room_type.name: room_type for room_type in created.room_types}
@@ -92,6 +93,9 @@ class Installation:
     def call_webhook(self) -> None:
         """In place of the stand-in, which would call only one node, and once for each booking."""
         self.connector.insist("POST", self._webhook, {})
+
+    def paste_invite_code(self) -> None:
+        self.connector.insist("PUT", "channel-connection", {"invite_code": self.beds24.invite_code()})
 
     def browser(self) -> Browser:
         """At an address of its own, because the server limits the unpaid bookings of each."""
@@ -162,7 +166,7 @@ class Installation:
     def _connect_beds24(self) -> str:
         """Returns the path of the webhook."""
         path = "channel-connection"
-        self.connector.insist("PUT", path, {"invite_code": self.beds24.invite_code()})
+        self.paste_invite_code()
         wait_for("the properties at Beds24", lambda: self.connector.get(path).json()["listings"])
         rooms = [
             {

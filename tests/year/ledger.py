@@ -48,9 +48,13 @@ class Account:
     paid_elsewhere: int = 0
     paid_back: int = 0
     """Money of the old system, by transfer. It is no longer part of `paid_elsewhere`."""
+    paid_at_channel: int = 0
+    """To the hotel, on the page of Beds24."""
     stated_nights: int = 0
     """By the portal, which does not learn of changes at the desk."""
     has_portal_question: bool = False
+    awaits_message: bool = False
+    """The desk has entered it, and Beds24 does not have it yet."""
     is_payment_requested: bool = False
     invoices: tuple[tuple[int, int], ...] = ()
     """The total and the days to pay of each that the desk has written, and of their credit notes."""
@@ -152,6 +156,19 @@ class Account:
         return self.paid_elsewhere if self.booking.channel == "portal" else 0
 
     @property
+    def stated_price(self) -> int:
+        return (self.booking.agreed_price or 0) * self.stated_nights
+
+    @property
+    def due_from_virtual_card(self) -> int:
+        has_card = self.booking.case == "virtual card" and not self.has_ended
+        return max(self.stated_price - self.paid, 0) if has_card else 0
+
+    @property
+    def virtual_card_from(self) -> date:
+        return self.stay.check_in - DAY
+
+    @property
     def paid_by_card(self) -> int:
         return self.card_charges - self.card_refunds
 
@@ -161,7 +178,7 @@ class Account:
 
     @property
     def paid(self) -> int:
-        return self.paid_by_card + self.paid_at_desk + self.paid_elsewhere - self.charged_back
+        return self.paid_by_card + self.paid_at_desk + self.paid_elsewhere + self.paid_at_channel - self.charged_back
 
     @property
     def written_off(self) -> int:
@@ -207,6 +224,10 @@ class Account:
         match step:
             case steps.Book(stay):
                 self._book(stay, now)
+            case steps.LateMessage():
+                self.awaits_message = False
+            case steps.ChargeVirtualCard():
+                self.desk_payments += (("card_terminal", self.due_from_virtual_card),)
             case steps.AcceptOption():
                 self.status, self.timer = "confirmed", None
             case steps.PayDeposit():
@@ -223,8 +244,10 @@ class Account:
             case steps.Import(stay, status):
                 self._import(stay, status, now)
             case steps.Cancel() if self.booking.channel == "portal":
-                # The portal states no fee, so there is none.
-                self.has_portal_question = self._fee(self.rooms, now) > 0
+                # The portal states no fee, so there is none, and the guest gets all money back there. A host has no fee to ask about.
+                is_by_guest = self.booking.case != "cancelled by the host"
+                self.has_portal_question = is_by_guest and self._fee(self.rooms, now) > 0
+                self.paid_elsewhere, self.paid_at_channel = 0, 0
                 self._end("cancelled", 0, now)
             case steps.Cancel():
                 # The hotel charges nothing when it cancels.
@@ -300,6 +323,13 @@ class Account:
 
     def _book(self, stay: Stay, now: datetime) -> None:
         self._set_stay(stay, now)
+        match self.booking.case:
+            case "part collected by the portal":
+                self.paid_elsewhere = hotel.PORTAL_DEPOSIT
+            case "part paid at Beds24":
+                self.paid_at_channel = hotel.PORTAL_DEPOSIT
+            case "entered by hand":
+                self.awaits_message = True
         if self.booking.option_until:
             self.status, self.timer = "held", datetime.combine(self.booking.option_until + DAY, time())
         if self.booking.deposit_due_on:
@@ -425,6 +455,8 @@ class Ledger:
     today: date = date.min
     accounts: dict[str, Account] = field(default_factory=dict)
     """By reference. An account is replaced, and never changed."""
+    requests: dict[str, Account] = field(default_factory=dict)
+    """Those that wait for an answer, by reference. They hold a room, and are in no other list."""
     changed: set[str] = field(default_factory=set)
     """The accounts that changed today."""
     receivables: dict[Company, Receivable] = field(default_factory=dict)
@@ -442,7 +474,16 @@ class Ledger:
         self.today, self.changed, self.billed = day, set(), set()
 
     def enter(self, booking: Booking, step: Step, now: datetime) -> Entry:
+        if isinstance(step, steps.Request):
+            # Its revisions come before those of the booking.
+            request = Account(booking, step.stay, "requested", stated_nights=len(step.stay.nights), revision=-2)
+            self.requests[booking.reference] = request
+            return Entry(step, request, request)
+        if isinstance(step, steps.Decline):
+            request = self.requests.pop(booking.reference)
+            return Entry(step, request, replace(request, status="cancelled", revision=-1))
         if isinstance(step, steps.Book | steps.Import):
+            self.requests.pop(booking.reference, None)
             self.accounts[booking.reference] = Account(booking, step.stay, new_vat_from=self.new_vat_from)
         before = self.accounts[booking.reference]
         return self._record(Entry(step, before, before.after(step, now).retaxed(self.new_vat_from)))

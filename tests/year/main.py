@@ -86,6 +86,8 @@ def parse() -> argparse.Namespace:
     options.beds24 = (options.beds24 or options.binary.with_name("beds24-stand-in")).resolve()
     if not options.beds24.exists():
         parser.error(f"{options.beds24} is missing: build the package beds24-stand-in, or pass --beds24")
+    sizes = ("bookings", "first_arrival", "days", "every", "arrivals", "past", "seed")
+    options.is_default_play = all(getattr(options, name) == parser.get_default(name) for name in sizes)
     return options
 
 
@@ -158,6 +160,11 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
             print(f"{day}: {play.counts.total()} steps, {count} differences, {time.monotonic() - began:.0f} s")
 
     print(f"{play.counts.total()} steps: {listing(play.counts)}")
+    print(f"through Beds24: {listing(play.cases)}")
+    # Another seed or size may have no row for a case.
+    if options.is_default_play and not options.faults and not all(play.cases.values()):
+        print("the default play must have each of these cases")
+        count += 1
     if options.join:
         play.site.cluster.wait_until_filled()
     for difference in final_audit.differences(play.site, play.ledger, play.auditor.books, written):

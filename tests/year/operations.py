@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from auberge import ProblemCode, ProblemError, models
 
 import steps
-from channels import CHANNELS, Desk
+from channels import CHANNELS, Desk, send_message
 from comparisons import is_written
 from hotel import euros
 from installation import Installation
@@ -22,8 +22,16 @@ def send(site: Installation, entry: Entry) -> None:
     if isinstance(entry.step, steps.Book):
         site.remember(booking.reference, channel.book(site, after))
         return
+    if isinstance(entry.step, steps.Request | steps.Decline):
+        send_message(site, after, None)
+        return
     id_, payment = site.ids[booking.reference], euros(after.paid - before.paid)
     match entry.step:
+        case steps.LateMessage():
+            send_message(site, after, id_)
+        case steps.ChargeVirtualCard():
+            by_card = models.PaymentCreate(reservation_id=id_, payment_method="card_terminal", amount=payment)
+            site.desk.payments.create(by_card)
         case steps.AcceptOption():
             desk.confirm(id_, models.ReservationConfirm())
         case steps.PayDeposit():

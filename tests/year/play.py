@@ -17,10 +17,12 @@ import recovery
 import steps
 from auditor import Auditor
 from bank import Charge
+from beds24 import OLD_STAY
 from hotel import CHECK_IN, EVENING, MORNING
 from installation import Installation
 from ledger import Entry, Ledger
 from parties import BOOKING_COM, Company, Group
+from portal_cases import DECISIVE_STEPS
 from receivables import Posting
 from rows import DAY
 from sales import Sale
@@ -31,6 +33,7 @@ from waiting import Failure, wait_for
 
 # Changes are shipped every 20 seconds. A backup that takes longer than this makes the restore easier, and no less correct.
 BACKUP_LEAD = timedelta(seconds=45)
+OLD_STAY_EDITED = "edit of a stay from before the connection"
 
 
 @dataclass(frozen=True)
@@ -130,6 +133,8 @@ class Play:
         self.auditor = Auditor(self.site, patience, script.closings)
         self.counts: Counter[str] = Counter()
         """The steps and faults so far, by kind."""
+        self.cases: Counter[str] = Counter(dict.fromkeys([*DECISIVE_STEPS, OLD_STAY_EDITED], 0))
+        """Those at Beds24 that were played so far."""
         self._random, self._patience = Random(seed), patience
         list(site.pool.map(lambda company: office.add_company(site, company), script.companies))
 
@@ -138,13 +143,19 @@ class Play:
         cluster = self.site.cluster
         morning, evening = self.script.enter(self.ledger, day)
         backup = self._back_up() if fault == "lose the day" else None
+        is_quiet_closing = day in self.script.closings and not fault
+        if is_quiet_closing or fault == "lose the day":
+            self.site.beds24.end_access_tokens()
         differences = self._work(morning, None)
+        if is_quiet_closing:
+            self._edit_old_stay(day)
         if fault == "lose the afternoon":
             backup = self._back_up_before(datetime.combine(day, CHECK_IN))
         differences += self._work(evening, faults.prepare(fault, cluster, self._random))
         self._end(evening)
         if backup:
-            differences += self._restore(backup, [morning, evening] if fault == "lose the day" else [evening])
+            is_day_lost = fault == "lose the day"
+            differences += self._restore(backup, [morning, evening] if is_day_lost else [evening], is_day_lost)
         if fault == "lose the day":
             self.auditor.books.forget(day - DAY)
         if nights_to_comparison == 0:
@@ -158,7 +169,17 @@ class Play:
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
         self.counts.update(f"{company.kind} {one.kind}" for company, own in evening.bills.items() for one in own)
         self.counts += Counter(MoveCredit=len(evening.moves), Sale=len(evening.sales))
+        for entry in morning.steps + evening.steps:
+            if (case := entry.after.booking.case) and isinstance(entry.step, DECISIVE_STEPS[case]):
+                self.cases[case] += 1
         return differences
+
+    def _edit_old_stay(self, day: date) -> None:
+        self.site.beds24.edit_old_stay(f"Checked on {day}")
+        self.site.call_webhook()
+        if made := channels.wait_for_message(self.site, OLD_STAY, []).get("reservation_id"):
+            raise Failure(f"a stay from before the connection has become the reservation {made}")
+        self.cases[OLD_STAY_EDITED] += 1
 
     def _begin(self, shift: Shift) -> None:
         if shift.new_vat_from:
@@ -225,12 +246,14 @@ class Play:
         wait_for("the time of the scheduled charges", lambda: self.site.now() > due)
         return backup
 
-    def _restore(self, backup: Backup, lost: list[Shift]) -> list[str]:
+    def _restore(self, backup: Backup, lost: list[Shift], has_old_tokens: bool) -> list[str]:
         # The restored test clock is behind, and would give the lost bookings of Beds24 to the day before.
         self.site.beds24.set_down(True)
         self.site.cluster.lose_and_restore(backup.point)
         self.site.advance(lost[-1].now)
         self.site.beds24.set_down(False)
+        if has_old_tokens:
+            self.site.paste_invite_code()
         self.site.sign_in()
         recovery.wait_for_reconciliation(self.site, backup.charges)
         for shift in lost:
@@ -266,7 +289,11 @@ def _enough_rooms(stories: list[Story], groups: list[Group]) -> dict[str, int]:
     has at most one room more than its bookings."""
     wanted = Counter(night for group in groups for night in group.nights)
     for story in stories:
-        stays = [step.stay for _, step in story.steps if isinstance(step, steps.Book | steps.Import | steps.Change)]
+        stays = [
+            step.stay
+            for _, step in story.steps
+            if isinstance(step, steps.Request | steps.Book | steps.Import | steps.Change)
+        ]
         added = [step.step for _, step in story.steps if isinstance(step, steps.InSecondRoom)]
         wanted.update((one.stay.room_type, one.stay.check_in) for one in added if isinstance(one, steps.Book))
         wanted.update(

@@ -1,7 +1,7 @@
 """A booking and the steps of its life. `stories` writes them, `ledger` accounts for them, and `operations` sends them."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from typing import Literal
 
 from hotel import PORTAL_COMMISSION_PERCENT, Stay, Terms, share
@@ -10,6 +10,16 @@ from parties import Company, Group, Pays
 Channel = Literal["website", "partner", "portal", "desk", "import"]
 DeskMethod = Literal["cash", "card_terminal", "bank_transfer", "mb_way", "voucher"]
 WriteOffKind = Literal["bad_debt", "bank_fee", "rounding"]
+PortalCase = Literal[
+    "confirmed request",
+    "declined request",
+    "part collected by the portal",
+    "part paid at Beds24",
+    "virtual card",
+    "cancelled by the host",
+    "entered by hand",
+    "not understood",
+]
 
 
 @dataclass(frozen=True)
@@ -35,6 +45,8 @@ class Booking:
     deposit_due_on: date | None = None
     """Of a deposit by transfer."""
     portal: Company | None = None
+    case: PortalCase | None = None
+    """Of a booking at Beds24."""
 
     @property
     def stated_commission(self) -> int:
@@ -54,6 +66,28 @@ REGULARS = {"Günther Köhler": "koehler", "Inês Brandão": "brandao ines"}
 @dataclass(frozen=True)
 class Book:
     stay: Stay
+
+
+@dataclass(frozen=True)
+class Request:
+    """At a portal. It holds its room until `Book` or `Decline`, and is no booking."""
+
+    stay: Stay
+
+
+@dataclass(frozen=True)
+class Decline:
+    pass
+
+
+@dataclass(frozen=True)
+class LateMessage:
+    """The portal sends a booking that the desk has entered by hand."""
+
+
+@dataclass(frozen=True)
+class ChargeVirtualCard:
+    """At the terminal, for the portal's price."""
 
 
 @dataclass(frozen=True)
@@ -256,6 +290,10 @@ class InSecondRoom:
 
 Step = (
     Book
+    | Request
+    | Decline
+    | LateMessage
+    | ChargeVirtualCard
     | Import
     | AcceptOption
     | PayDeposit
@@ -290,4 +328,5 @@ Step = (
     | DecideDispute
     | InSecondRoom
 )
-PORTAL_STEPS = (Book, Change, Cancel)
+PORTAL_STEPS = (Request, Decline, Book, LateMessage, Change, Cancel)
+Timed = tuple[datetime, Step]

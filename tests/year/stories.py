@@ -10,8 +10,9 @@ import parties
 import steps
 from hotel import DEPOSIT, EVENING, FLEXIBLE, MORNING, SAVER, Stay
 from parties import BOOKING_COM, BUSINESS_SEGMENTS, OTHER_PORTAL, Company, Group
+from portal_cases import Dealer
 from rows import DAY, NIGHTS_MAX, Row
-from steps import Booking, Channel, Step
+from steps import Booking, Channel, Step, Timed
 
 FIRST_NAMES = ["Ana", "João", "Zoë", "Łukasz", "Mei", "Søren", "Amélie", "Jürgen", "Olga", "Seán", "Yuki", "Omar"]
 LAST_NAMES = ["Silva", "Müller", "O'Brien", "García", "Dubois", "Rossi", "Nowak", "Tanaka", "van Dijk", "Smith"]
@@ -26,28 +27,28 @@ NOT_COLLECTED = 1000
 # One in so many of the portals' bookings is delivered over the API.
 DELIVERED_EVERY = 8
 
-Timed = tuple[datetime, Step]
-
 
 @dataclass(frozen=True)
 class Story:
     booking: Booking
     steps: list[Timed]
-    """In order. The first is `Book` or `Import`."""
+    """In order. The first is `Request`, `Book` or `Import`."""
 
 
 def write(rows: list[Row], seed: int, opening: date) -> list[Story]:
     """The hotel starts to use the server on the day `opening`, and imports the bookings that were made before."""
     groups = parties.groups(rows, seed, opening)
     written, numbers = (_story(row, groups.get(row.number), seed, opening) for row in rows), itertools.count()
-    return [_with_portal(one, next(numbers)) if one.booking.channel == "portal" else one for one in written]
+    dealer = Dealer(opening)
+    return [_with_portal(one, next(numbers), dealer) if one.booking.channel == "portal" else one for one in written]
 
 
-def _with_portal(story: Story, number: int) -> Story:
+def _with_portal(story: Story, number: int, dealer: Dealer) -> Story:
     """Beds24 shows only the latest state of a booking. After a restore, the server could not see two steps of the lost day."""
     days = [now.date() for now, step in story.steps if isinstance(step, steps.PORTAL_STEPS)]
-    portal = BOOKING_COM if number % DELIVERED_EVERY and len(days) == len(set(days)) else OTHER_PORTAL
-    return replace(story, booking=replace(story.booking, portal=portal))
+    if number % DELIVERED_EVERY and len(days) == len(set(days)):
+        return Story(*dealer.deal(replace(story.booking, portal=BOOKING_COM), story.steps))
+    return replace(story, booking=replace(story.booking, portal=OTHER_PORTAL))
 
 
 def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
@@ -137,6 +138,9 @@ def _booking(row: Row, group: Group | None, last_day: date, random: Random, is_i
     channel = "import" if is_imported else _channel(row, company, random)
     is_listed = group is not None and group.listed_on <= last_day and random.random() < 0.6
     name, mailbox = f"{random.choice(FIRST_NAMES)} {random.choice(LAST_NAMES)}", f"row-{row.number}"
+    if channel == "import":
+        # With so few names, imports would resemble portals' bookings by chance, and those would wait for staff.
+        name += "son"
     if group:
         # A rooming list is refused if the block has one of its names already.
         name += f" {row.number}"
