@@ -48,7 +48,8 @@ async function measure({ server, book }) {
 
 export default async function checkout(builds) {
   const subjects = await prepare([...builds, { ...builds[0], name: "one shard", settings: ONE_SHARD }], setUp);
-  const { cpuMs, rate, aloneMs } = await inTurns("checkouts", size(3, 1), subjects, measure);
+  // A round takes seconds, and rounds of one build differ by a third on a shared machine.
+  const { cpuMs, rate, aloneMs } = await inTurns("checkouts", size(9, 1), subjects, measure);
   figure("Time for one guest alone", "ms", aloneMs);
   figure("CPU per checkout", "ms", cpuMs, { ratioMax: 0.5, headline: "CPU of a guest's checkout on three nodes" });
   figure("The same", "ms", cpuMs, { against: "one shard", ratioMax: 1.2 });
