@@ -1601,6 +1601,9 @@ type ListOffersParams struct {
 	// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
 	// `override_reason`.
 	OverrideRestrictions *bool
+	// For staff: also lists rooms that are sold out or restricted. They can only be booked with a `portal`, which
+	// has sold them already.
+	IncludeSoldOut *bool
 	// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the
 	// block's `promo_code`.
 	BlockID string
@@ -1627,6 +1630,7 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "promo_code", params.PromoCode)
 		set(query, "extras", params.Extras)
 		set(query, "override_restrictions", params.OverrideRestrictions)
+		set(query, "include_sold_out", params.IncludeSoldOut)
 		set(query, "block_id", params.BlockID)
 		set(query, "company_id", params.CompanyID)
 		set(query, "limit", params.Limit)
@@ -2191,6 +2195,21 @@ func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, bo
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
 		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CloseChannelConnection: Close the rooms and switch off.
+//
+// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on
+// and `closing` until that was read back, which takes a few minutes, and then switches itself off. Setting
+// `active` ends this at once.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) CloseChannelConnection(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection/close", hotelID),
 		keyed:  true,
 	}, options)
 }
@@ -3618,7 +3637,7 @@ func (params *ImportReservationsParams) query() url.Values {
 // `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
 // `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
 // one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
-// others are `errors` with `settled_by`.
+// others are `errors` with `settled_by`. Read `warnings` and `unread_columns` of a dry run first.
 //
 // No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
 // Naming a company also needs `reservations:read`.
@@ -5596,8 +5615,8 @@ func (group *PropertiesAPI) PreviewChannelConnection(ctx context.Context, hotelI
 // revision does: `warnings` then has `not_applied`.
 //
 // 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
-// an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
-// meanwhile.
+// an unknown room type, another currency, or a change that clashes with the desk's, and while it is `requested`.
+// Its known rooms are taken meanwhile.
 //
 // More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
 // The response is the first, and `If-Match` takes its `ETag`.
@@ -5662,6 +5681,20 @@ func (group *PropertiesAPI) RemoveStripeAccount(ctx context.Context, hotelID str
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
+	}, options)
+}
+
+// ReplaceChannelWebhookKey: Replace the key of the channel manager's webhook.
+//
+// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings
+// arrive by polling.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReplaceChannelWebhookKey(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/channel-connection/replace-webhook-key", hotelID),
+		keyed:  true,
 	}, options)
 }
 
@@ -6768,6 +6801,20 @@ func (group *ReservationsAPI) RemoveCompany(ctx context.Context, reservationID s
 	}, options)
 }
 
+// RemovePortal: Remove the portal of a reservation.
+//
+// Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the
+// amount that the portal was to collect. If it has such an amount or a commission, this needs `refunds:write`.
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) RemovePortal(ctx context.Context, reservationID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
+	}, options)
+}
+
 // ReverseFolioLine: Reverse a line of a folio.
 //
 // Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
@@ -6870,6 +6917,22 @@ func (group *ReservationsAPI) SetFolioRouting(ctx context.Context, reservationID
 	}, options)
 }
 
+// SetPortal: Set the portal of a reservation.
+//
+// Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or
+// corrects them. Its rooms and prices stay, and a deposit is no longer asked for. The amounts stand until the
+// portal states its own. 422 if another reservation has the number, or once the portal has sent the booking.
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) SetPortal(ctx context.Context, reservationID string, body *ReservationPortalCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
 // SetRegistration: Fill in the registration form of a stay.
 //
 // Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
@@ -6887,8 +6950,10 @@ func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID
 // SplitFolioLine: Split a charge.
 //
 // An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its
-// discounts. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with
-// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+// discounts. A night or an extra stays whole and needs another `payer`: two lines of the kind `share` pass
+// `amount` to that payer, up to what its discounts have left. They follow the charge and lapse with it, and
+// reversing either takes both back. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing
+// is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *ReservationsAPI) SplitFolioLine(ctx context.Context, reservationID string, lineNumber int64, body *FolioLineSplit, options ...Option) (*Folio, error) {

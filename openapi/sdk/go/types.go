@@ -837,12 +837,30 @@ const (
 	CashPaymentsOff CashPayments = "off"
 )
 
+// The amounts of a portal's booking.
+type ChannelAmounts struct {
+	// The fee of a cancellation or a no-show.
+	CancellationFee *Money `json:"cancellation_fee,omitempty"`
+	// The amount that the portal collects.
+	Collected *Money `json:"collected,omitempty"`
+	// The portal's commission.
+	Commission *Money `json:"commission,omitempty"`
+	// The tourist tax within that price.
+	IncludedTouristTax *Money `json:"included_tourist_tax,omitempty"`
+	// The amount that was paid to the property at the channel manager.
+	Paid *Money `json:"paid,omitempty"`
+	// The price of all its rooms.
+	Total *Money `json:"total,omitempty"`
+}
+
 // A hotel's connection to a channel manager.
 type ChannelConnection struct {
 	// Whether it is on.
 	Active bool `json:"active"`
 	// The nights, counted for each room, that may have changed and are not sent yet.
 	BacklogNights int32 `json:"backlog_nights"`
+	// Whether its rooms are being closed, after which it switches off.
+	Closing bool `json:"closing"`
 	// The end of the last comparison of all nights and bookings.
 	ComparedAt *time.Time `json:"compared_at,omitempty"`
 	// Whether the listings are being read again, or all nights compared.
@@ -1029,13 +1047,35 @@ type ChannelDifference struct {
 	FoundAt time.Time `json:"found_at"`
 	// The first night.
 	From string `json:"from"`
-	// Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+	// Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
 	Kind string `json:"kind"`
 	// The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
 	OwnValue *int64 `json:"own_value,omitempty"`
+	// With `refused`: the way in which the channel manager keeps differing.
+	Refusal ChannelRefusal `json:"refusal,omitempty"`
 	// The last night.
 	To string `json:"to"`
 }
+
+// A value of a portal's booking that was not understood.
+type ChannelDoubt struct {
+	// The sender's name of the field.
+	ChannelField string `json:"channel_field"`
+	// The sender's value.
+	ChannelText string `json:"channel_text"`
+	// An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
+	Kind ChannelDoubtKind `json:"kind"`
+}
+
+// The kind of a value that was not understood.
+type ChannelDoubtKind string
+
+const (
+	ChannelDoubtKindStatus ChannelDoubtKind = "status"
+	ChannelDoubtKindItem   ChannelDoubtKind = "item"
+	ChannelDoubtKindFigure ChannelDoubtKind = "figure"
+	ChannelDoubtKindSum    ChannelDoubtKind = "sum"
+)
 
 // The reason why exchanges fail. They are retried.
 type ChannelFailure struct {
@@ -1122,12 +1162,15 @@ type ChannelListingRoom struct {
 type ChannelMapping struct {
 	// One of the connection's `listings`.
 	ExternalID string `json:"external_id"`
-	// Each room and each room type at most once.
+	// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
+	// first.
 	Rooms []ChannelRoomMapping `json:"rooms"`
 }
 
 // The latest message about a portal's booking.
 type ChannelMessage struct {
+	// Its amounts as they were read.
+	Amounts ChannelAmounts `json:"amounts"`
 	// Whether the portal has cancelled it.
 	Cancelled bool `json:"cancelled"`
 	// The portal.
@@ -1138,6 +1181,8 @@ type ChannelMessage struct {
 	CheckOut string `json:"check_out,omitempty"`
 	// When it was received.
 	CreatedAt time.Time `json:"created_at"`
+	// The values that were not understood, while the message is open.
+	Doubts []ChannelDoubt `json:"doubts"`
 	// The id of the booking there.
 	ExternalID string `json:"external_id"`
 	// Absent once the message is applied or dismissed.
@@ -1158,11 +1203,14 @@ type ChannelMessage struct {
 type ChannelMessageAction string
 
 const (
-	ChannelMessageActionDismiss     ChannelMessageAction = "dismiss"
-	ChannelMessageActionMapRoom     ChannelMessageAction = "map_room"
-	ChannelMessageActionSetRate     ChannelMessageAction = "set_rate"
-	ChannelMessageActionKeepDesk    ChannelMessageAction = "keep_desk"
-	ChannelMessageActionTakeChannel ChannelMessageAction = "take_channel"
+	ChannelMessageActionDismiss      ChannelMessageAction = "dismiss"
+	ChannelMessageActionMapRoom      ChannelMessageAction = "map_room"
+	ChannelMessageActionSetRate      ChannelMessageAction = "set_rate"
+	ChannelMessageActionKeepDesk     ChannelMessageAction = "keep_desk"
+	ChannelMessageActionTakeChannel  ChannelMessageAction = "take_channel"
+	ChannelMessageActionAccept       ChannelMessageAction = "accept"
+	ChannelMessageActionSameBooking  ChannelMessageAction = "same_booking"
+	ChannelMessageActionOtherBooking ChannelMessageAction = "other_booking"
 )
 
 // One page of a list.
@@ -1179,12 +1227,16 @@ type ChannelMessagePage struct {
 // The answer to a problem of a message.
 type ChannelMessageResolve struct {
 	// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
-	// by hand.
+	// by hand. `accept` answers its `doubts`; an unknown status then counts as confirmed.
 	Action ChannelMessageAction `json:"action"`
+	// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
+	Amounts *ChannelAmounts `json:"amounts,omitempty"`
 	// For `set_rate`: any amount in the portal's currency, such as 100.00.
 	ChannelPrice *Money `json:"channel_price,omitempty"`
 	// For `set_rate`: its value in the property's currency.
 	HotelPrice *Money `json:"hotel_price,omitempty"`
+	// For `same_booking` and `other_booking`: that of the problem.
+	ReservationID string `json:"reservation_id,omitempty"`
 	// For `map_room`: that of the problem.
 	RoomCode string `json:"room_code,omitempty"`
 	// For `map_room`: the property's room type.
@@ -1203,12 +1255,29 @@ const (
 
 // The values that a mapping sends.
 type ChannelPreview struct {
+	// Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them
+	// read again.
+	Bookings *ChannelPreviewBookings `json:"bookings,omitempty"`
 	// The currency of the amounts.
 	Currency string `json:"currency"`
 	// The stored mapping, or else a suggestion.
 	Mapping ChannelMapping `json:"mapping"`
 	// The mapped rooms.
 	Rooms []ChannelPreviewRoom `json:"rooms"`
+}
+
+// What the channel manager's current and future bookings will become.
+type ChannelPreviewBookings struct {
+	// Those that resemble an import with another number. They will wait in the inbox.
+	DoubtfulCount int32 `json:"doubtful_count"`
+	// Those that it has, for example from an import. They are updated.
+	KnownCount int32 `json:"known_count"`
+	// Those that the property does not have yet.
+	NewCount int32 `json:"new_count"`
+	// The first 200 pairs of those.
+	Pairs []ChannelPreviewPair `json:"pairs"`
+	// Whether the channel manager has further bookings, which were not read.
+	Partial bool `json:"partial"`
 }
 
 // A night of a room at the channel manager.
@@ -1233,11 +1302,22 @@ type ChannelPreviewNight struct {
 type ChannelPreviewNote struct {
 	// The rate at the channel manager.
 	ExternalID string `json:"external_id,omitempty"`
-	// Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of
-	// stay is checked on each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted`
-	// (closed where it is stricter than the room's other rates), `highest_occupancy` (some parties pay more), or
-	// `linked` (the channel manager derives it).
+	// Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and
+	// the preview ignores their bookings), `stay_limits` (it has a stricter minimum or maximum stay of its own),
+	// `sleeps_more`, `stay_through` (the length of stay is checked on each night), or a rule that ARI cannot
+	// express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the room's other rates),
+	// `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
 	Kind string `json:"kind"`
+}
+
+// A portal's booking, and an import that may be the same.
+type ChannelPreviewPair struct {
+	// The portal.
+	Channel string `json:"channel"`
+	// The id of the booking there.
+	ExternalID string `json:"external_id"`
+	// The imported reservation.
+	ReservationID string `json:"reservation_id"`
 }
 
 // The price of a rate for one night.
@@ -1271,7 +1351,11 @@ type ChannelProblem struct {
 	// For a `clash` about a text: which one. The reservation has the desk's.
 	GuestField ChannelGuestField `json:"guest_field,omitempty"`
 	// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+	// A `requested` booking holds its rooms and is no sale yet. For `not_understood`, see `doubts`.
 	Kind ChannelProblemKind `json:"kind"`
+	// For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and
+	// price.
+	ReservationID string `json:"reservation_id,omitempty"`
 	// For `unmapped_room`: the sender's name or id of the room type.
 	RoomCode string `json:"room_code,omitempty"`
 }
@@ -1280,10 +1364,13 @@ type ChannelProblem struct {
 type ChannelProblemKind string
 
 const (
-	ChannelProblemKindUnmappedRoom ChannelProblemKind = "unmapped_room"
-	ChannelProblemKindCurrency     ChannelProblemKind = "currency"
-	ChannelProblemKindClash        ChannelProblemKind = "clash"
-	ChannelProblemKindInvalid      ChannelProblemKind = "invalid"
+	ChannelProblemKindUnmappedRoom    ChannelProblemKind = "unmapped_room"
+	ChannelProblemKindCurrency        ChannelProblemKind = "currency"
+	ChannelProblemKindClash           ChannelProblemKind = "clash"
+	ChannelProblemKindResemblesImport ChannelProblemKind = "resembles_import"
+	ChannelProblemKindRequested       ChannelProblemKind = "requested"
+	ChannelProblemKindNotUnderstood   ChannelProblemKind = "not_understood"
+	ChannelProblemKindInvalid         ChannelProblemKind = "invalid"
 )
 
 // The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
@@ -1294,10 +1381,22 @@ type ChannelRateMapping struct {
 	RatePlanID string `json:"rate_plan_id"`
 }
 
+// A value that the channel manager does not accept. It is written again after growing pauses, and in each
+// comparison.
+type ChannelRefusal string
+
+const (
+	ChannelRefusalFewerRooms   ChannelRefusal = "fewer_rooms"
+	ChannelRefusalMoreRooms    ChannelRefusal = "more_rooms"
+	ChannelRefusalRestrictions ChannelRefusal = "restrictions"
+	ChannelRefusalOtherPrice   ChannelRefusal = "other_price"
+	ChannelRefusalPriceKept    ChannelRefusal = "price_kept"
+)
+
 // A reservation as a portal has it.
 type ChannelReservation struct {
-	// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
-	// the rate plan's policy has one.
+	// The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and
+	// staff gets a task if the rate plan's policy has one.
 	CancellationFee *Money `json:"cancellation_fee,omitempty"`
 	// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest
 	// pays the rest.
@@ -1306,13 +1405,18 @@ type ChannelReservation struct {
 	Commission *Money `json:"commission,omitempty"`
 	// The guest. No mail is sent.
 	Guest ChannelGuest `json:"guest"`
+	// The tourist tax within the totals. It replaces the property's own.
+	IncludedTouristTax *Money `json:"included_tourist_tax,omitempty"`
+	// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+	// before if there are no `stays`.
+	Paid *Money `json:"paid,omitempty"`
 	// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
 	PaidAtChannel *bool `json:"paid_at_channel,omitempty"`
 	// The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
 	Requests string `json:"requests,omitempty"`
 	// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
 	Revision int64 `json:"revision"`
-	// Its status there.
+	// Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
 	Status ChannelStatus `json:"status"`
 	// One for each room. A cancellation may have none.
 	Stays []ChannelStay `json:"stays"`
@@ -1322,6 +1426,10 @@ type ChannelReservation struct {
 	// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`.
 	// Never send its number.
 	VirtualCard *bool `json:"virtual_card,omitempty"`
+	// The first day on which that card can be charged. By default, the day of arrival.
+	VirtualCardFrom string `json:"virtual_card_from,omitempty"`
+	// The amount on that card, if it is not the total.
+	VirtualCardTotal *Money `json:"virtual_card_total,omitempty"`
 }
 
 // The room type of a room at the channel manager.
@@ -1340,6 +1448,8 @@ type ChannelStatus string
 const (
 	ChannelStatusConfirmed ChannelStatus = "confirmed"
 	ChannelStatusCancelled ChannelStatus = "cancelled"
+	ChannelStatusRequested ChannelStatus = "requested"
+	ChannelStatusNoShow    ChannelStatus = "no_show"
 )
 
 // One room of a portal's reservation.
@@ -2407,6 +2517,10 @@ type DeskReservationCreate struct {
 	Payment DeskPaymentPlace `json:"payment,omitempty"`
 	// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
 	PaymentTerms string `json:"payment_terms,omitempty"`
+	// The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory
+	// charges and no deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a
+	// block. It can overbook the hotel: list its offers with `include_sold_out`.
+	Portal *ReservationPortalCreate `json:"portal,omitempty"`
 	// The hotel's own reference.
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
@@ -2923,8 +3037,8 @@ type ExternalAmountCorrect struct {
 }
 
 // An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
-// up, the amount that it has `collected`, its `commission`, the money that was `paid_before` in a former system,
-// or the part of that which the property has paid back.
+// up, the amount that it has `collected`, its `commission`, the money that was `paid` at the channel manager or
+// `paid_before` in a former system, or the part of that which the property has paid back.
 type ExternalAmountKind string
 
 const (
@@ -2934,6 +3048,7 @@ const (
 	ExternalAmountKindPaidBefore         ExternalAmountKind = "paid_before"
 	ExternalAmountKindPaidBackInCash     ExternalAmountKind = "paid_back_in_cash"
 	ExternalAmountKindPaidBackByTransfer ExternalAmountKind = "paid_back_by_transfer"
+	ExternalAmountKindPaid               ExternalAmountKind = "paid"
 )
 
 // A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
@@ -3166,7 +3281,8 @@ type FolioLine struct {
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
 	// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
-	// A `write_off` changes the balance, but no revenue or tax.
+	// A `write_off` changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night
+	// or an extra to another payer.
 	Kind FolioLineKind `json:"kind"`
 	// Of a gift voucher or a tip, which is no revenue.
 	Liability Liability `json:"liability,omitempty"`
@@ -3188,12 +3304,14 @@ type FolioLine struct {
 	// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
 	// property's lines.
 	Reason string `json:"reason,omitempty"`
-	// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+	// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these
+	// parts.
 	Reduces []FolioReduction `json:"reduces,omitempty"`
 	// The reference with which it was posted.
 	Reference string `json:"reference,omitempty"`
 	// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
-	// shrunk: the number of its first line.
+	// shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
+	// number.
 	Replaces *int32 `json:"replaces,omitempty"`
 	// The reservation. Only in the list of a property's lines.
 	ReservationID string `json:"reservation_id,omitempty"`
@@ -3263,6 +3381,7 @@ const (
 	FolioLineKindPaidElsewhere FolioLineKind = "paid_elsewhere"
 	FolioLineKindChargeback    FolioLineKind = "chargeback"
 	FolioLineKindWriteOff      FolioLineKind = "write_off"
+	FolioLineKindShare         FolioLineKind = "share"
 )
 
 // One page of a list.
@@ -3284,9 +3403,10 @@ type FolioLineReverse struct {
 
 // The part to split off a charge.
 type FolioLineSplit struct {
-	// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+	// In minor units, with its taxes. It must be less than the line's `amount`.
 	Amount int64 `json:"amount"`
-	// The payer of this part; by default that of the line. The rest keeps its payer.
+	// The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its
+	// payer.
 	Payer *Payer `json:"payer,omitempty"`
 }
 
@@ -6319,6 +6439,16 @@ type RecordPayment struct {
 	Method string `json:"method"`
 }
 
+// The money of a booking in an export that is not yet settled with its portal.
+type RecordPortal struct {
+	// The part of the payments that the portal has collected and still owes.
+	Collected Money `json:"collected"`
+	// The commission that the hotel still owes.
+	Commission Money `json:"commission"`
+	// Whether the portal's virtual card is still to be charged.
+	HasVirtualCard bool `json:"has_virtual_card"`
+}
+
 // A review in an export.
 type RecordReview struct {
 	// The name under which it is published.
@@ -6551,6 +6681,17 @@ type RemainingReplica struct {
 	// Why no other node can take it
 	Why string `json:"why"`
 }
+
+// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them:
+// `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
+type RepeatedRows string
+
+const (
+	RepeatedRowsRooms       RepeatedRows = "rooms"
+	RepeatedRowsInstalments RepeatedRows = "instalments"
+	RepeatedRowsPayments    RepeatedRows = "payments"
+	RepeatedRowsCopies      RepeatedRows = "copies"
+)
 
 // A replica.
 type Replica struct {
@@ -7043,6 +7184,8 @@ type ReservationImport struct {
 	Defaults map[string]string `json:"defaults,omitempty"`
 	// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
 	File string `json:"file,omitempty"`
+	// The meaning of rows with the same number, dates and room type.
+	RepeatedRows RepeatedRows `json:"repeated_rows,omitempty"`
 	// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
 	// the rows of a status or a room type, and any other value itself.
 	Values map[string]string `json:"values,omitempty"`
@@ -7085,6 +7228,10 @@ type ReservationImportResult struct {
 	OverbookedLines []int64 `json:"overbooked_lines"`
 	// The number of reservations that the property has already.
 	Unchanged int32 `json:"unchanged"`
+	// The headings of the columns that are not imported. `columns` can give them a meaning.
+	UnreadColumns []string `json:"unread_columns"`
+	// The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+	Warnings []ReservationImportGuess `json:"warnings"`
 }
 
 // An email that staff has written.
@@ -7174,6 +7321,20 @@ type ReservationPayment struct {
 	URL string `json:"url,omitempty"`
 }
 
+// The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the
+// reservation.
+type ReservationPortalCreate struct {
+	// The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
+	Channel string `json:"channel"`
+	// The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another
+	// amount needs `refunds:write`.
+	Collected *Money `json:"collected,omitempty"`
+	// The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
+	Commission *Money `json:"commission,omitempty"`
+	// The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
+	ExternalID string `json:"external_id"`
+}
+
 // A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
 // units.
 type ReservationRecord struct {
@@ -7199,6 +7360,8 @@ type ReservationRecord struct {
 	Notes []RecordNote `json:"notes"`
 	// Payments and refunds.
 	Payments []RecordPayment `json:"payments"`
+	// Present for a portal's booking.
+	Portal *RecordPortal `json:"portal,omitempty"`
 	// The booking number, or the id in the system that it came from.
 	Reference string `json:"reference"`
 	// Special requests of the guest.

@@ -1163,6 +1163,29 @@ pub struct ChangeReservationParams {
     pub dry_run: Option<bool>,
 }
 
+/// The amounts of a portal's booking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelAmounts {
+    /// The fee of a cancellation or a no-show.
+    #[serde(rename = "cancellation_fee", skip_serializing_if = "Option::is_none")]
+    pub cancellation_fee: Option<models::Money>,
+    /// The amount that the portal collects.
+    #[serde(rename = "collected", skip_serializing_if = "Option::is_none")]
+    pub collected: Option<models::Money>,
+    /// The portal's commission.
+    #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
+    pub commission: Option<models::Money>,
+    /// The tourist tax within that price.
+    #[serde(rename = "included_tourist_tax", skip_serializing_if = "Option::is_none")]
+    pub included_tourist_tax: Option<models::Money>,
+    /// The amount that was paid to the property at the channel manager.
+    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
+    pub paid: Option<models::Money>,
+    /// The price of all its rooms.
+    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
+    pub total: Option<models::Money>,
+}
+
 /// A hotel's connection to a channel manager.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelConnection {
@@ -1172,6 +1195,9 @@ pub struct ChannelConnection {
     /// The nights, counted for each room, that may have changed and are not sent yet.
     #[serde(rename = "backlog_nights")]
     pub backlog_nights: i32,
+    /// Whether its rooms are being closed, after which it switches off.
+    #[serde(rename = "closing")]
+    pub closing: bool,
     /// The end of the last comparison of all nights and bookings.
     #[serde(rename = "compared_at", skip_serializing_if = "Option::is_none")]
     pub compared_at: Option<String>,
@@ -1437,15 +1463,42 @@ pub struct ChannelDifference {
     /// The first night.
     #[serde(rename = "from")]
     pub from: String,
-    /// Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+    /// Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
     #[serde(rename = "kind")]
     pub kind: String,
     /// The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
     #[serde(rename = "own_value", skip_serializing_if = "Option::is_none")]
     pub own_value: Option<i64>,
+    /// With `refused`: the way in which the channel manager keeps differing.
+    #[serde(rename = "refusal", skip_serializing_if = "Option::is_none")]
+    pub refusal: Option<models::ChannelRefusal>,
     /// The last night.
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// A value of a portal's booking that was not understood.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelDoubt {
+    /// The sender's name of the field.
+    #[serde(rename = "channel_field")]
+    pub channel_field: String,
+    /// The sender's value.
+    #[serde(rename = "channel_text")]
+    pub channel_text: String,
+    /// An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
+    #[serde(rename = "kind")]
+    pub kind: models::ChannelDoubtKind,
+}
+
+crate::values::open_enum! {
+    /// The kind of a value that was not understood.
+    ChannelDoubtKind {
+        Status = "status",
+        Item = "item",
+        Figure = "figure",
+        Sum = "sum",
+    }
 }
 
 /// The reason why exchanges fail. They are retried.
@@ -1558,7 +1611,8 @@ pub struct ChannelMapping {
     /// One of the connection's `listings`.
     #[serde(rename = "external_id")]
     pub external_id: String,
-    /// Each room and each room type at most once.
+    /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
+    /// first.
     #[serde(rename = "rooms")]
     pub rooms: Vec<models::ChannelRoomMapping>,
 }
@@ -1566,6 +1620,9 @@ pub struct ChannelMapping {
 /// The latest message about a portal's booking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMessage {
+    /// Its amounts as they were read.
+    #[serde(rename = "amounts")]
+    pub amounts: models::ChannelAmounts,
     /// Whether the portal has cancelled it.
     #[serde(rename = "cancelled")]
     pub cancelled: bool,
@@ -1581,6 +1638,9 @@ pub struct ChannelMessage {
     /// When it was received.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The values that were not understood, while the message is open.
+    #[serde(rename = "doubts")]
+    pub doubts: Vec<models::ChannelDoubt>,
     /// The id of the booking there.
     #[serde(rename = "external_id")]
     pub external_id: String,
@@ -1612,6 +1672,9 @@ crate::values::open_enum! {
         SetRate = "set_rate",
         KeepDesk = "keep_desk",
         TakeChannel = "take_channel",
+        Accept = "accept",
+        SameBooking = "same_booking",
+        OtherBooking = "other_booking",
     }
 }
 
@@ -1634,15 +1697,21 @@ pub struct ChannelMessagePage {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMessageResolve {
     /// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
-    /// by hand.
+    /// by hand. `accept` answers its `doubts`; an unknown status then counts as confirmed.
     #[serde(rename = "action")]
     pub action: models::ChannelMessageAction,
+    /// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
+    #[serde(rename = "amounts", skip_serializing_if = "Option::is_none")]
+    pub amounts: Option<models::ChannelAmounts>,
     /// For `set_rate`: any amount in the portal's currency, such as 100.00.
     #[serde(rename = "channel_price", skip_serializing_if = "Option::is_none")]
     pub channel_price: Option<models::Money>,
     /// For `set_rate`: its value in the property's currency.
     #[serde(rename = "hotel_price", skip_serializing_if = "Option::is_none")]
     pub hotel_price: Option<models::Money>,
+    /// For `same_booking` and `other_booking`: that of the problem.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
     /// For `map_room`: that of the problem.
     #[serde(rename = "room_code", skip_serializing_if = "Option::is_none")]
     pub room_code: Option<String>,
@@ -1664,6 +1733,10 @@ crate::values::open_enum! {
 /// The values that a mapping sends.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelPreview {
+    /// Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them
+    /// read again.
+    #[serde(rename = "bookings", skip_serializing_if = "Option::is_none")]
+    pub bookings: Option<models::ChannelPreviewBookings>,
     /// The currency of the amounts.
     #[serde(rename = "currency")]
     pub currency: String,
@@ -1673,6 +1746,26 @@ pub struct ChannelPreview {
     /// The mapped rooms.
     #[serde(rename = "rooms")]
     pub rooms: Vec<models::ChannelPreviewRoom>,
+}
+
+/// What the channel manager's current and future bookings will become.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewBookings {
+    /// Those that resemble an import with another number. They will wait in the inbox.
+    #[serde(rename = "doubtful_count")]
+    pub doubtful_count: i32,
+    /// Those that it has, for example from an import. They are updated.
+    #[serde(rename = "known_count")]
+    pub known_count: i32,
+    /// Those that the property does not have yet.
+    #[serde(rename = "new_count")]
+    pub new_count: i32,
+    /// The first 200 pairs of those.
+    #[serde(rename = "pairs")]
+    pub pairs: Vec<models::ChannelPreviewPair>,
+    /// Whether the channel manager has further bookings, which were not read.
+    #[serde(rename = "partial")]
+    pub partial: bool,
 }
 
 /// A night of a room at the channel manager.
@@ -1707,12 +1800,27 @@ pub struct ChannelPreviewNote {
     /// The rate at the channel manager.
     #[serde(rename = "external_id", skip_serializing_if = "Option::is_none")]
     pub external_id: Option<String>,
-    /// Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of
-    /// stay is checked on each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted`
-    /// (closed where it is stricter than the room's other rates), `highest_occupancy` (some parties pay more), or
-    /// `linked` (the channel manager derives it).
+    /// Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and
+    /// the preview ignores their bookings), `stay_limits` (it has a stricter minimum or maximum stay of its own),
+    /// `sleeps_more`, `stay_through` (the length of stay is checked on each night), or a rule that ARI cannot
+    /// express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the room's other rates),
+    /// `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
     #[serde(rename = "kind")]
     pub kind: String,
+}
+
+/// A portal's booking, and an import that may be the same.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelPreviewPair {
+    /// The portal.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// The id of the booking there.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+    /// The imported reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
 }
 
 /// The price of a rate for one night.
@@ -1759,8 +1867,13 @@ pub struct ChannelProblem {
     #[serde(rename = "guest_field", skip_serializing_if = "Option::is_none")]
     pub guest_field: Option<models::ChannelGuestField>,
     /// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+    /// A `requested` booking holds its rooms and is no sale yet. For `not_understood`, see `doubts`.
     #[serde(rename = "kind")]
     pub kind: models::ChannelProblemKind,
+    /// For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and
+    /// price.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
     /// For `unmapped_room`: the sender's name or id of the room type.
     #[serde(rename = "room_code", skip_serializing_if = "Option::is_none")]
     pub room_code: Option<String>,
@@ -1772,6 +1885,9 @@ crate::values::open_enum! {
         UnmappedRoom = "unmapped_room",
         Currency = "currency",
         Clash = "clash",
+        ResemblesImport = "resembles_import",
+        Requested = "requested",
+        NotUnderstood = "not_understood",
         Invalid = "invalid",
     }
 }
@@ -1787,11 +1903,23 @@ pub struct ChannelRateMapping {
     pub rate_plan_id: String,
 }
 
+crate::values::open_enum! {
+    /// A value that the channel manager does not accept. It is written again after growing pauses, and in each
+    /// comparison.
+    ChannelRefusal {
+        FewerRooms = "fewer_rooms",
+        MoreRooms = "more_rooms",
+        Restrictions = "restrictions",
+        OtherPrice = "other_price",
+        PriceKept = "price_kept",
+    }
+}
+
 /// A reservation as a portal has it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelReservation {
-    /// The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
-    /// the rate plan's policy has one.
+    /// The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and
+    /// staff gets a task if the rate plan's policy has one.
     #[serde(rename = "cancellation_fee", skip_serializing_if = "Option::is_none")]
     pub cancellation_fee: Option<models::Money>,
     /// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest
@@ -1804,6 +1932,13 @@ pub struct ChannelReservation {
     /// The guest. No mail is sent.
     #[serde(rename = "guest")]
     pub guest: models::ChannelGuest,
+    /// The tourist tax within the totals. It replaces the property's own.
+    #[serde(rename = "included_tourist_tax", skip_serializing_if = "Option::is_none")]
+    pub included_tourist_tax: Option<models::Money>,
+    /// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+    /// before if there are no `stays`.
+    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
+    pub paid: Option<models::Money>,
     /// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
     #[serde(rename = "paid_at_channel", skip_serializing_if = "Option::is_none")]
     pub paid_at_channel: Option<bool>,
@@ -1813,7 +1948,7 @@ pub struct ChannelReservation {
     /// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
     #[serde(rename = "revision")]
     pub revision: i64,
-    /// Its status there.
+    /// Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
     #[serde(rename = "status")]
     pub status: models::ChannelStatus,
     /// One for each room. A cancellation may have none.
@@ -1827,6 +1962,12 @@ pub struct ChannelReservation {
     /// Never send its number.
     #[serde(rename = "virtual_card", skip_serializing_if = "Option::is_none")]
     pub virtual_card: Option<bool>,
+    /// The first day on which that card can be charged. By default, the day of arrival.
+    #[serde(rename = "virtual_card_from", skip_serializing_if = "Option::is_none")]
+    pub virtual_card_from: Option<String>,
+    /// The amount on that card, if it is not the total.
+    #[serde(rename = "virtual_card_total", skip_serializing_if = "Option::is_none")]
+    pub virtual_card_total: Option<models::Money>,
 }
 
 /// The room type of a room at the channel manager.
@@ -1848,6 +1989,8 @@ crate::values::open_enum! {
     ChannelStatus {
         Confirmed = "confirmed",
         Cancelled = "cancelled",
+        Requested = "requested",
+        NoShow = "no_show",
     }
 }
 
@@ -3359,6 +3502,11 @@ pub struct DeskReservationCreate {
     /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
     #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
     pub payment_terms: Option<String>,
+    /// The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory
+    /// charges and no deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a
+    /// block. It can overbook the hotel: list its offers with `include_sold_out`.
+    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
+    pub portal: Option<models::ReservationPortalCreate>,
     /// The hotel's own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -4138,8 +4286,8 @@ pub struct ExternalAmountCorrect {
 
 crate::values::open_enum! {
     /// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
-    /// up, the amount that it has `collected`, its `commission`, the money that was `paid_before` in a former system,
-    /// or the part of that which the property has paid back.
+    /// up, the amount that it has `collected`, its `commission`, the money that was `paid` at the channel manager or
+    /// `paid_before` in a former system, or the part of that which the property has paid back.
     ExternalAmountKind {
         Collected = "collected",
         Fee = "fee",
@@ -4147,6 +4295,7 @@ crate::values::open_enum! {
         PaidBefore = "paid_before",
         PaidBackInCash = "paid_back_in_cash",
         PaidBackByTransfer = "paid_back_by_transfer",
+        Paid = "paid",
     }
 }
 
@@ -4461,7 +4610,8 @@ pub struct FolioLine {
     pub invoice_id: Option<String>,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
     /// portal or a former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
-    /// A `write_off` changes the balance, but no revenue or tax.
+    /// A `write_off` changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night
+    /// or an extra to another payer.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
     /// Of a gift voucher or a tip, which is no revenue.
@@ -4493,14 +4643,16 @@ pub struct FolioLine {
     /// property's lines.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    /// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these
+    /// parts.
     #[serde(rename = "reduces", skip_serializing_if = "Option::is_none")]
     pub reduces: Option<Vec<models::FolioReduction>>,
     /// The reference with which it was posted.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
-    /// shrunk: the number of its first line.
+    /// shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
+    /// number.
     #[serde(rename = "replaces", skip_serializing_if = "Option::is_none")]
     pub replaces: Option<i32>,
     /// The reservation. Only in the list of a property's lines.
@@ -4590,6 +4742,7 @@ crate::values::open_enum! {
         PaidElsewhere = "paid_elsewhere",
         Chargeback = "chargeback",
         WriteOff = "write_off",
+        Share = "share",
     }
 }
 
@@ -4619,10 +4772,11 @@ pub struct FolioLineReverse {
 /// The part to split off a charge.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineSplit {
-    /// In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    /// In minor units, with its taxes. It must be less than the line's `amount`.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The payer of this part; by default that of the line. The rest keeps its payer.
+    /// The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its
+    /// payer.
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<models::Payer>,
 }
@@ -6733,6 +6887,10 @@ pub struct ListOffersParams {
     /// `override_reason`.
     #[serde(rename = "override_restrictions", skip_serializing_if = "Option::is_none")]
     pub override_restrictions: Option<bool>,
+    /// For staff: also lists rooms that are sold out or restricted. They can only be booked with a `portal`, which
+    /// has sold them already.
+    #[serde(rename = "include_sold_out", skip_serializing_if = "Option::is_none")]
+    pub include_sold_out: Option<bool>,
     /// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the
     /// block's `promo_code`.
     #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
@@ -10001,6 +10159,20 @@ pub struct RecordPayment {
     pub method: String,
 }
 
+/// The money of a booking in an export that is not yet settled with its portal.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordPortal {
+    /// The part of the payments that the portal has collected and still owes.
+    #[serde(rename = "collected")]
+    pub collected: models::Money,
+    /// The commission that the hotel still owes.
+    #[serde(rename = "commission")]
+    pub commission: models::Money,
+    /// Whether the portal's virtual card is still to be charged.
+    #[serde(rename = "has_virtual_card")]
+    pub has_virtual_card: bool,
+}
+
 /// A review in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordReview {
@@ -10321,6 +10493,17 @@ pub struct RemainingReplica {
     /// Why no other node can take it
     #[serde(rename = "why")]
     pub why: String,
+}
+
+crate::values::open_enum! {
+    /// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them:
+    /// `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
+    RepeatedRows {
+        Rooms = "rooms",
+        Instalments = "instalments",
+        Payments = "payments",
+        Copies = "copies",
+    }
 }
 
 /// A replica.
@@ -11016,6 +11199,9 @@ pub struct ReservationImport {
     /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
     #[serde(rename = "file", skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
+    /// The meaning of rows with the same number, dates and room type.
+    #[serde(rename = "repeated_rows", skip_serializing_if = "Option::is_none")]
+    pub repeated_rows: Option<models::RepeatedRows>,
     /// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
     /// the rows of a status or a room type, and any other value itself.
     #[serde(rename = "values", skip_serializing_if = "Option::is_none")]
@@ -11075,6 +11261,12 @@ pub struct ReservationImportResult {
     /// The number of reservations that the property has already.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
+    /// The headings of the columns that are not imported. `columns` can give them a meaning.
+    #[serde(rename = "unread_columns")]
+    pub unread_columns: Vec<String>,
+    /// The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+    #[serde(rename = "warnings")]
+    pub warnings: Vec<models::ReservationImportGuess>,
 }
 
 /// An email that staff has written.
@@ -11195,6 +11387,25 @@ pub struct ReservationPayment {
     pub url: Option<String>,
 }
 
+/// The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the
+/// reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationPortalCreate {
+    /// The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another
+    /// amount needs `refunds:write`.
+    #[serde(rename = "collected", skip_serializing_if = "Option::is_none")]
+    pub collected: Option<models::Money>,
+    /// The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
+    #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
+    pub commission: Option<models::Money>,
+    /// The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
+    #[serde(rename = "external_id")]
+    pub external_id: String,
+}
+
 /// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
 /// units.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -11232,6 +11443,9 @@ pub struct ReservationRecord {
     /// Payments and refunds.
     #[serde(rename = "payments")]
     pub payments: Vec<models::RecordPayment>,
+    /// Present for a portal's booking.
+    #[serde(rename = "portal", skip_serializing_if = "Option::is_none")]
+    pub portal: Option<models::RecordPortal>,
     /// The booking number, or the id in the system that it came from.
     #[serde(rename = "reference")]
     pub reference: String,

@@ -1315,6 +1315,24 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Close the rooms and switch off.
+    ///
+    /// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on
+    /// and `closing` until that was read back, which takes a few minutes, and then switches itself off. Setting
+    /// `active` ends this at once.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn close_channel_connection(&self, hotel_id: &str) -> Request<models::ChannelConnection> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/channel-connection/close",
+            &[&hotel_id],
+            json,
+        )
+        .keyed()
+    }
+
     /// Compare with the channel manager now.
     ///
     /// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
@@ -2527,7 +2545,7 @@ impl Properties<'_> {
     /// `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
     /// `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
     /// one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
-    /// others are `errors` with `settled_by`.
+    /// others are `errors` with `settled_by`. Read `warnings` and `unread_columns` of a dry run first.
     ///
     /// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
     /// Naming a company also needs `reservations:read`.
@@ -3675,8 +3693,8 @@ impl Properties<'_> {
     /// revision does: `warnings` then has `not_applied`.
     ///
     /// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
-    /// an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
-    /// meanwhile.
+    /// an unknown room type, another currency, or a change that clashes with the desk's, and while it is `requested`.
+    /// Its known rooms are taken meanwhile.
     ///
     /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
     /// The response is the first, and `If-Match` takes its `ETag`.
@@ -3763,6 +3781,23 @@ impl Properties<'_> {
             &[&hotel_id],
             nothing,
         )
+    }
+
+    /// Replace the key of the channel manager's webhook.
+    ///
+    /// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings
+    /// arrive by polling.
+    ///
+    /// Scope: `connections:write` or `hotel:manage`.
+    pub fn replace_channel_webhook_key(&self, hotel_id: &str) -> Request<models::ChannelConnection> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/channel-connection/replace-webhook-key",
+            &[&hotel_id],
+            json,
+        )
+        .keyed()
     }
 
     /// Replace the address of a room's calendar feed.
@@ -4992,6 +5027,23 @@ impl Reservations<'_> {
         )
     }
 
+    /// Remove the portal of a reservation.
+    ///
+    /// Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the
+    /// amount that the portal was to collect. If it has such an amount or a commission, this needs `refunds:write`.
+    /// Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn remove_portal(&self, reservation_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/portal",
+            &[&reservation_id],
+            nothing,
+        )
+    }
+
     /// Reverse a line of a folio.
     ///
     /// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
@@ -5132,6 +5184,29 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Set the portal of a reservation.
+    ///
+    /// Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or
+    /// corrects them. Its rooms and prices stay, and a deposit is no longer asked for. The amounts stand until the
+    /// portal states its own. 422 if another reservation has the number, or once the portal has sent the booking.
+    /// Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn set_portal(
+        &self,
+        reservation_id: &str,
+        body: &ReservationPortalCreate,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/reservations/{reservation_id}/portal",
+            &[&reservation_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Fill in the registration form of a stay.
     ///
     /// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
@@ -5157,8 +5232,10 @@ impl Reservations<'_> {
     /// Split a charge.
     ///
     /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its
-    /// discounts. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with
-    /// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+    /// discounts. A night or an extra stays whole and needs another `payer`: two lines of the kind `share` pass
+    /// `amount` to that payer, up to what its discounts have left. They follow the charge and lapse with it, and
+    /// reversing either takes both back. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing
+    /// is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
     ///
     /// Scope: `billing:write` or `hotel:manage`.
     pub fn split_folio_line(

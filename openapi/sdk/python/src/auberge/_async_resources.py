@@ -938,6 +938,7 @@ class AsyncHotels(_Resource):
         promo_code: str | None = None,
         extras: str | None = None,
         override_restrictions: bool | None = None,
+        include_sold_out: bool | None = None,
         block_id: str | None = None,
         company_id: str | None = None,
         limit: int | None = None,
@@ -959,6 +960,7 @@ class AsyncHotels(_Resource):
         - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         - `override_restrictions`: For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
+        - `include_sold_out`: For staff: also lists rooms that are sold out or restricted. They can only be booked with a `portal`, which has sold them already.
         - `block_id`: For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
         - `company_id`: For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
@@ -978,6 +980,7 @@ class AsyncHotels(_Resource):
                 "promo_code": promo_code,
                 "extras": extras,
                 "override_restrictions": override_restrictions,
+                "include_sold_out": include_sold_out,
                 "block_id": block_id,
                 "company_id": company_id,
                 "limit": limit,
@@ -1960,6 +1963,26 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.ChannelConnection)
 
+    async def close_channel_connection(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
+        """Close the rooms and switch off.
+
+        Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
+        that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/channel-connection/close", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelConnection)
+
     async def compare_channel_connection(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
         """Compare with the channel manager now.
 
@@ -1990,6 +2013,25 @@ class AsyncProperties(_Resource):
             Call("GET", path("/v1/properties/{}/channel-connection/preview", hotel_id), query={"from": from_})
         )
         return response.model(models.ChannelPreview)
+
+    async def replace_channel_webhook_key(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
+        """Replace the key of the channel manager's webhook.
+
+        The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/channel-connection/replace-webhook-key", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelConnection)
 
     def list_channel_messages(
         self,
@@ -2063,7 +2105,7 @@ class AsyncProperties(_Resource):
         cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
 
         202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
-        another currency, or a change that clashes with the desk's. Its known rooms are taken meanwhile.
+        another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
 
         More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
         and `If-Match` takes its `ETag`.
@@ -3340,7 +3382,8 @@ class AsyncProperties(_Resource):
         For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
         `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
         `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
-        they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+        they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`. Read `warnings` and `unread_columns`
+        of a dry run first.
 
         No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
         needs `reservations:read`.
@@ -4488,7 +4531,9 @@ class AsyncReservations(_Resource):
     ) -> models.Folio:
         """Split a charge.
 
-        An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+        An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
+        an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
+        discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
         and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
         the version of the reservation.
 
@@ -4740,6 +4785,34 @@ class AsyncReservations(_Resource):
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
+        )
+        return response.model(models.Reservation)
+
+    async def remove_portal(self, reservation_id: str, *, if_match: str | None = None) -> None:
+        """Remove the portal of a reservation.
+
+        Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
+        was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match)
+        )
+
+    async def set_portal(
+        self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Set the portal of a reservation.
+
+        Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
+        and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
+        reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match)
         )
         return response.model(models.Reservation)
 

@@ -640,53 +640,6 @@ class ChannelConnectionCreate(Model):
     """
 
 
-class ChannelDifference(Model):
-    """
-    A value at the channel manager that was not as expected.
-    """
-
-    channel: str | None = None
-    """
-    The portal of the booking.
-    """
-    corrected: bool
-    """
-    Whether both sides agree again.
-    """
-    external_id: str | None = None
-    """
-    The rate at the channel manager, or the portal's number of the booking.
-    """
-    external_room_id: str
-    """
-    The room at the channel manager.
-    """
-    external_value: int | None = None
-    """
-    The same at the channel manager.
-    """
-    found_at: datetime
-    """
-    When it was last found.
-    """
-    from_: date_aliased
-    """
-    The first night.
-    """
-    kind: str
-    """
-    Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
-    """
-    own_value: int | None = None
-    """
-    The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
-    """
-    to: date_aliased
-    """
-    The last night.
-    """
-
-
 class ChannelGuest(Model):
     """
     The guest of a portal's reservation. A value that is empty or invalid is left out.
@@ -766,9 +719,30 @@ class ChannelPreviewNote(Model):
     """
     kind: str
     """
-    Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of stay is checked on
+    Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and the preview
+    ignores their bookings), `stay_limits` (it has a stricter minimum or maximum stay of its own), `sleeps_more`,
+    `stay_through` (the length of stay is checked on
     each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the
     room's other rates), `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
+    """
+
+
+class ChannelPreviewPair(Model):
+    """
+    A portal's booking, and an import that may be the same.
+    """
+
+    channel: str
+    """
+    The portal.
+    """
+    external_id: str
+    """
+    The id of the booking there.
+    """
+    reservation_id: str
+    """
+    The imported reservation.
     """
 
 
@@ -3514,6 +3488,22 @@ class RecordPayment(Model):
     """
 
 
+class RecordPortal(Model):
+    """
+    The money of a booking in an export that is not yet settled with its portal.
+
+    - `collected`: The part of the payments that the portal has collected and still owes.
+    - `commission`: The commission that the hotel still owes.
+    """
+
+    collected: Money
+    commission: Money
+    has_virtual_card: bool
+    """
+    Whether the portal's virtual card is still to be charged.
+    """
+
+
 class RecordReview(Model):
     """
     A review in an export.
@@ -4209,6 +4199,7 @@ class ReservationImport(Model):
 
     - `date_order`: The order in a date such as `01/02/2027`.
     - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
+    - `repeated_rows`: The meaning of rows with the same number, dates and room type.
     """
 
     model_config = ConfigDict(
@@ -4237,6 +4228,11 @@ class ReservationImport(Model):
     file: str | None = None
     """
     In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    """
+    repeated_rows: Literal["rooms", "instalments", "payments", "copies"] | str | None = None
+    """
+    The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
+    and payments, `payments` adds only their payments, and `copies` adds nothing.
     """
     values: dict[str, str] | None = None
     """
@@ -4316,6 +4312,14 @@ class ReservationImportResult(Model):
     """
     The number of reservations that the property has already.
     """
+    unread_columns: list[str]
+    """
+    The headings of the columns that are not imported. `columns` can give them a meaning.
+    """
+    warnings: list[ReservationImportGuess]
+    """
+    The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+    """
 
 
 class ReservationMessageCreate(Model):
@@ -4368,6 +4372,30 @@ class ReservationNote(Model):
     text: str
     """
     The note.
+    """
+
+
+class ReservationPortalCreate(Model):
+    """
+    The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the reservation.
+
+    - `collected`: The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another amount needs
+    `refunds:write`.
+    - `commission`: The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    channel: str
+    """
+    The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
+    """
+    collected: Money | None = None
+    commission: Money | None = None
+    external_id: str
+    """
+    The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
     """
 
 
@@ -6607,6 +6635,100 @@ class CashEntryPage(Model):
     """
 
 
+class ChannelAmounts(Model):
+    """
+    The amounts of a portal's booking.
+
+    - `cancellation_fee`: The fee of a cancellation or a no-show.
+    - `collected`: The amount that the portal collects.
+    - `commission`: The portal's commission.
+    - `included_tourist_tax`: The tourist tax within that price.
+    - `paid`: The amount that was paid to the property at the channel manager.
+    - `total`: The price of all its rooms.
+    """
+
+    cancellation_fee: Money | None = None
+    collected: Money | None = None
+    commission: Money | None = None
+    included_tourist_tax: Money | None = None
+    paid: Money | None = None
+    total: Money | None = None
+
+
+class ChannelDifference(Model):
+    """
+    A value at the channel manager that was not as expected.
+
+    - `refusal`: With `refused`: the way in which the channel manager keeps differing.
+    """
+
+    channel: str | None = None
+    """
+    The portal of the booking.
+    """
+    corrected: bool
+    """
+    Whether both sides agree again.
+    """
+    external_id: str | None = None
+    """
+    The rate at the channel manager, or the portal's number of the booking.
+    """
+    external_room_id: str
+    """
+    The room at the channel manager.
+    """
+    external_value: int | None = None
+    """
+    The same at the channel manager.
+    """
+    found_at: datetime
+    """
+    When it was last found.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    kind: str
+    """
+    Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
+    """
+    own_value: int | None = None
+    """
+    The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
+    """
+    refusal: Literal["fewer_rooms", "more_rooms", "restrictions", "other_price", "price_kept"] | str | None = None
+    """
+    A value that the channel manager does not accept. It is written again after growing pauses, and in each comparison.
+    """
+    to: date_aliased
+    """
+    The last night.
+    """
+
+
+class ChannelDoubt(Model):
+    """
+    A value of a portal's booking that was not understood.
+
+    - `kind`: An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
+    """
+
+    channel_field: str
+    """
+    The sender's name of the field.
+    """
+    channel_text: str
+    """
+    The sender's value.
+    """
+    kind: Literal["status", "item", "figure", "sum"] | str
+    """
+    The kind of a value that was not understood.
+    """
+
+
 class ChannelFailure(Model):
     """
     The reason why exchanges fail. They are retried.
@@ -6674,7 +6796,7 @@ class ChannelMapping(Model):
     """
     rooms: list[ChannelRoomMapping]
     """
-    Each room and each room type at most once.
+    Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
     """
 
 
@@ -6683,6 +6805,8 @@ class ChannelMessageResolve(Model):
     The answer to a problem of a message.
 
     - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+    `accept` answers its `doubts`; an unknown status then counts as confirmed.
+    - `amounts`: For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
     - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
     - `hotel_price`: For `set_rate`: its value in the property's currency.
     """
@@ -6690,12 +6814,22 @@ class ChannelMessageResolve(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    action: Literal["dismiss", "map_room", "set_rate", "keep_desk", "take_channel"] | str
+    action: (
+        Literal[
+            "dismiss", "map_room", "set_rate", "keep_desk", "take_channel", "accept", "same_booking", "other_booking"
+        ]
+        | str
+    )
     """
     A way to resolve a message.
     """
+    amounts: ChannelAmounts | None = None
     channel_price: Money | None = None
     hotel_price: Money | None = None
+    reservation_id: str | None = None
+    """
+    For `same_booking` and `other_booking`: that of the problem.
+    """
     room_code: str | None = None
     """
     For `map_room`: that of the problem.
@@ -6703,6 +6837,33 @@ class ChannelMessageResolve(Model):
     room_type_id: str | None = None
     """
     For `map_room`: the property's room type.
+    """
+
+
+class ChannelPreviewBookings(Model):
+    """
+    What the channel manager's current and future bookings will become.
+    """
+
+    doubtful_count: int
+    """
+    Those that resemble an import with another number. They will wait in the inbox.
+    """
+    known_count: int
+    """
+    Those that it has, for example from an import. They are updated.
+    """
+    new_count: int
+    """
+    Those that the property does not have yet.
+    """
+    pairs: list[ChannelPreviewPair]
+    """
+    The first 200 pairs of those.
+    """
+    partial: bool
+    """
+    Whether the channel manager has further bookings, which were not read.
     """
 
 
@@ -7748,6 +7909,9 @@ class DeskReservationCreate(Model):
     - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
     ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
     `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
+    - `portal`: The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory charges and no
+    deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a block. It can
+    overbook the hotel: list its offers with `include_sold_out`.
     """
 
     model_config = ConfigDict(
@@ -7803,6 +7967,7 @@ class DeskReservationCreate(Model):
     """
     The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
     """
+    portal: ReservationPortalCreate | None = None
     reference: str | None = None
     """
     The hotel's own reference.
@@ -8039,10 +8204,14 @@ class ExternalAmountCorrect(Model):
     """
     Its whole new value in minor units, and not the difference. It can be 0.
     """
-    kind: Literal["collected", "fee", "commission", "paid_before", "paid_back_in_cash", "paid_back_by_transfer"] | str
+    kind: (
+        Literal["collected", "fee", "commission", "paid_before", "paid_back_in_cash", "paid_back_by_transfer", "paid"]
+        | str
+    )
     """
     An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
-    `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
+    `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
+    which the property has paid back.
     """
 
 
@@ -10791,6 +10960,10 @@ class ChannelConnection(Model):
     """
     The nights, counted for each room, that may have changed and are not sent yet.
     """
+    closing: bool
+    """
+    Whether its rooms are being closed, after which it switches off.
+    """
     compared_at: datetime | None = None
     """
     The end of the last comparison of all nights and bookings.
@@ -10849,9 +11022,11 @@ class ChannelPreview(Model):
     """
     The values that a mapping sends.
 
+    - `bookings`: Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them read again.
     - `mapping`: The stored mapping, or else a suggestion.
     """
 
+    bookings: ChannelPreviewBookings | None = None
     currency: str
     """
     The currency of the amounts.
@@ -10870,7 +11045,8 @@ class ChannelProblem(Model):
     - `channel_stay`: The portal's side, unless the portal has cancelled it.
     - `desk_stay`: For a `clash` about a room: the desk's side, unless the desk has cancelled it.
     - `guest_field`: For a `clash` about a text: which one. The reservation has the desk's.
-    - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+    - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed. A
+    `requested` booking holds its rooms and is no sale yet. For `not_understood`, see `doubts`.
     """
 
     channel_stay: ClashingStay | None = None
@@ -10887,9 +11063,16 @@ class ChannelProblem(Model):
     """
     A text that both the desk and a portal can change.
     """
-    kind: Literal["unmapped_room", "currency", "clash", "invalid"] | str
+    kind: (
+        Literal["unmapped_room", "currency", "clash", "resembles_import", "requested", "not_understood", "invalid"]
+        | str
+    )
     """
     The kind of a problem of a message.
+    """
+    reservation_id: str | None = None
+    """
+    For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and price.
     """
     room_code: str | None = None
     """
@@ -10901,14 +11084,17 @@ class ChannelReservation(Model):
     """
     A reservation as a portal has it.
 
-    - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+    - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and staff gets a task if the
     rate plan's policy has one.
     - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
     - `commission`: The portal's commission. It is credited to the portal's account.
     - `guest`: The guest. No mail is sent.
-    - `status`: Its status there.
+    - `included_tourist_tax`: The tourist tax within the totals. It replaces the property's own.
+    - `paid`: The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+    - `status`: Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
     - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
     and the totals do not contain it. By default it is as in the property's own prices.
+    - `virtual_card_total`: The amount on that card, if it is not the total.
     """
 
     model_config = ConfigDict(
@@ -10918,6 +11104,8 @@ class ChannelReservation(Model):
     collected: Money | None = None
     commission: Money | None = None
     guest: ChannelGuest
+    included_tourist_tax: Money | None = None
+    paid: Money | None = None
     paid_at_channel: bool = False
     """
     Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
@@ -10930,7 +11118,7 @@ class ChannelReservation(Model):
     """
     Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
     """
-    status: Literal["confirmed", "cancelled"] | str
+    status: Literal["confirmed", "cancelled", "requested", "no_show"] | str
     """
     The status of a reservation at its portal.
     """
@@ -10946,6 +11134,11 @@ class ChannelReservation(Model):
     """
     Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
     """
+    virtual_card_from: date_aliased | None = None
+    """
+    The first day on which that card can be charged. By default, the day of arrival.
+    """
+    virtual_card_total: Money | None = None
 
 
 class ClusterGroup(Model):
@@ -11637,7 +11830,7 @@ class FolioLine(Model):
 
     - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
     former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
-    changes the balance, but no revenue or tax.
+    changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night or an extra to another payer.
     - `liability`: Of a gift voucher or a tip, which is no revenue.
     - `payer`: Who pays the charge, or for whom the payment or refund is.
     - `write_off_kind`: The expense of a write-off. Only for staff.
@@ -11676,6 +11869,7 @@ class FolioLine(Model):
             "paid_elsewhere",
             "chargeback",
             "write_off",
+            "share",
         ]
         | str
     )
@@ -11717,7 +11911,7 @@ class FolioLine(Model):
     """
     reduces: list[FolioReduction] | None = None
     """
-    Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these parts.
     """
     reference: str | None = None
     """
@@ -11726,7 +11920,7 @@ class FolioLine(Model):
     replaces: int | None = None
     """
     Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
-    of its first line.
+    of its first line. A share follows in the same way, and its positive line always has this number.
     """
     reservation_id: str | None = None
     """
@@ -11844,7 +12038,7 @@ class FolioLineSplit(Model):
     """
     The part to split off a charge.
 
-    - `payer`: The payer of this part; by default that of the line. The rest keeps its payer.
+    - `payer`: The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
     """
 
     model_config = ConfigDict(
@@ -11852,7 +12046,7 @@ class FolioLineSplit(Model):
     )
     amount: int
     """
-    In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+    In minor units, with its taxes. It must be less than the line's `amount`.
     """
     payer: Payer | None = None
 
@@ -13594,6 +13788,7 @@ class ReservationRecord(Model):
     A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
 
     - `commission`: The portal's commission.
+    - `portal`: Present for a portal's booking.
     - `review`: The guest's review, unless it was rejected.
     - `status`: Neither `held` nor `expired`.
     """
@@ -13636,6 +13831,7 @@ class ReservationRecord(Model):
     """
     Payments and refunds.
     """
+    portal: RecordPortal | None = None
     reference: str
     """
     The booking number, or the id in the system that it came from.
@@ -13770,9 +13966,11 @@ class ChannelMessage(Model):
     """
     The latest message about a portal's booking.
 
+    - `amounts`: Its amounts as they were read.
     - `status`: A `pending` one is stored, and will be applied.
     """
 
+    amounts: ChannelAmounts
     cancelled: bool
     """
     Whether the portal has cancelled it.
@@ -13792,6 +13990,10 @@ class ChannelMessage(Model):
     created_at: datetime
     """
     When it was received.
+    """
+    doubts: list[ChannelDoubt]
+    """
+    The values that were not understood, while the message is open.
     """
     external_id: str
     """

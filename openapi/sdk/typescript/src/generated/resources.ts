@@ -1495,6 +1495,18 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Close the rooms and switch off.
+   *
+   * Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
+   * that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  closeChannelConnection(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/close`, takesKey: true }, options);
+  }
+
+  /**
    * Compare with the channel manager now.
    *
    * Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
@@ -1516,6 +1528,17 @@ export class PropertiesResource extends Resource {
    */
   previewChannelConnection(hotelId: string, query?: types.PreviewChannelConnectionQuery, options?: CallOptions): Promise<types.ChannelPreview> {
     return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-connection/preview`, query }, options);
+  }
+
+  /**
+   * Replace the key of the channel manager's webhook.
+   *
+   * The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  replaceChannelWebhookKey(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/replace-webhook-key`, takesKey: true }, options);
   }
 
   /**
@@ -1563,7 +1586,7 @@ export class PropertiesResource extends Resource {
    * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
    *
    * 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
-   * another currency, or a change that clashes with the desk's. Its known rooms are taken meanwhile.
+   * another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
    *
    * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
    * and `If-Match` takes its `ETag`.
@@ -2410,7 +2433,8 @@ export class PropertiesResource extends Resource {
    * For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
    * `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
    * `source`, `room` and `company`. Rows with one reference are the rooms of one reservation. Headings and values are recognised where
-   * they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`.
+   * they have one meaning, and listed in `guesses`; the others are `errors` with `settled_by`. Read `warnings` and `unread_columns`
+   * of a dry run first.
    *
    * No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
    * needs `reservations:read`.
@@ -3169,7 +3193,9 @@ export class ReservationsResource extends Resource {
   /**
    * Split a charge.
    *
-   * An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. Other lines,
+   * An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
+   * an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
+   * discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
    * and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
    * the version of the reservation.
    *
@@ -3321,6 +3347,31 @@ export class ReservationsResource extends Resource {
    */
   sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove the portal of a reservation.
+   *
+   * Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
+   * was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  removePortal(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/portal` }, options);
+  }
+
+  /**
+   * Set the portal of a reservation.
+   *
+   * Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
+   * and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
+   * reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  setPortal(reservationId: string, body: types.ReservationPortalCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/portal`, body }, options);
   }
 
   /**

@@ -1378,6 +1378,25 @@ export type CashEntryPage = {
 export type CashPayments = 'on' | 'off' | (string & {});
 
 /**
+ * The amounts of a portal's booking.
+ *
+ * - `cancellation_fee`: The fee of a cancellation or a no-show.
+ * - `collected`: The amount that the portal collects.
+ * - `commission`: The portal's commission.
+ * - `included_tourist_tax`: The tourist tax within that price.
+ * - `paid`: The amount that was paid to the property at the channel manager.
+ * - `total`: The price of all its rooms.
+ */
+export type ChannelAmounts = {
+    cancellation_fee?: Money;
+    collected?: Money;
+    commission?: Money;
+    included_tourist_tax?: Money;
+    paid?: Money;
+    total?: Money;
+};
+
+/**
  * A hotel's connection to a channel manager.
  *
  * - `failure`: Absent while exchanges succeed.
@@ -1393,6 +1412,10 @@ export type ChannelConnection = {
      * The nights, counted for each room, that may have changed and are not sent yet.
      */
     backlog_nights: number;
+    /**
+     * Whether its rooms are being closed, after which it switches off.
+     */
+    closing: boolean;
     /**
      * The end of the last comparison of all nights and bookings.
      */
@@ -1651,6 +1674,8 @@ export type ChannelDelivery = {
 
 /**
  * A value at the channel manager that was not as expected.
+ *
+ * - `refusal`: With `refused`: the way in which the channel manager keeps differing.
  */
 export type ChannelDifference = {
     /**
@@ -1682,18 +1707,41 @@ export type ChannelDifference = {
      */
     from: string;
     /**
-     * Its subject. Staff has to handle `booking_gone` and `booking_unreadable`; the others are corrected.
+     * Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
      */
     kind: string;
     /**
      * The hotel's number of free rooms, or its `amount` for the rate. Absent for a closed rate.
      */
     own_value?: number;
+    refusal?: ChannelRefusal;
     /**
      * The last night.
      */
     to: string;
 };
+
+/**
+ * A value of a portal's booking that was not understood.
+ *
+ * - `kind`: An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
+ */
+export type ChannelDoubt = {
+    /**
+     * The sender's name of the field.
+     */
+    channel_field: string;
+    /**
+     * The sender's value.
+     */
+    channel_text: string;
+    kind: ChannelDoubtKind;
+};
+
+/**
+ * The kind of a value that was not understood.
+ */
+export type ChannelDoubtKind = 'status' | 'item' | 'figure' | 'sum' | (string & {});
 
 /**
  * The reason why exchanges fail. They are retried.
@@ -1815,7 +1863,7 @@ export type ChannelMapping = {
      */
     external_id: string;
     /**
-     * Each room and each room type at most once.
+     * Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
      */
     rooms: Array<ChannelRoomMapping>;
 };
@@ -1823,9 +1871,11 @@ export type ChannelMapping = {
 /**
  * The latest message about a portal's booking.
  *
+ * - `amounts`: Its amounts as they were read.
  * - `status`: A `pending` one is stored, and will be applied.
  */
 export type ChannelMessage = {
+    amounts: ChannelAmounts;
     /**
      * Whether the portal has cancelled it.
      */
@@ -1846,6 +1896,10 @@ export type ChannelMessage = {
      * When it was received.
      */
     created_at: string;
+    /**
+     * The values that were not understood, while the message is open.
+     */
+    doubts: Array<ChannelDoubt>;
     /**
      * The id of the booking there.
      */
@@ -1876,7 +1930,7 @@ export type ChannelMessage = {
 /**
  * A way to resolve a message.
  */
-export type ChannelMessageAction = 'dismiss' | 'map_room' | 'set_rate' | 'keep_desk' | 'take_channel';
+export type ChannelMessageAction = 'dismiss' | 'map_room' | 'set_rate' | 'keep_desk' | 'take_channel' | 'accept' | 'same_booking' | 'other_booking';
 
 /**
  * One page of a list.
@@ -1900,13 +1954,20 @@ export type ChannelMessagePage = {
  * The answer to a problem of a message.
  *
  * - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+ * `accept` answers its `doubts`; an unknown status then counts as confirmed.
+ * - `amounts`: For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
  * - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
  * - `hotel_price`: For `set_rate`: its value in the property's currency.
  */
 export type ChannelMessageResolve = {
     action: ChannelMessageAction;
+    amounts?: ChannelAmounts;
     channel_price?: Money;
     hotel_price?: Money;
+    /**
+     * For `same_booking` and `other_booking`: that of the problem.
+     */
+    reservation_id?: string;
     /**
      * For `map_room`: that of the problem.
      */
@@ -1925,9 +1986,11 @@ export type ChannelMessageStatus = 'needs_staff' | 'pending' | 'applied' | 'dism
 /**
  * The values that a mapping sends.
  *
+ * - `bookings`: Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them read again.
  * - `mapping`: The stored mapping, or else a suggestion.
  */
 export type ChannelPreview = {
+    bookings?: ChannelPreviewBookings;
     /**
      * The currency of the amounts.
      */
@@ -1937,6 +2000,32 @@ export type ChannelPreview = {
      * The mapped rooms.
      */
     rooms: Array<ChannelPreviewRoom>;
+};
+
+/**
+ * What the channel manager's current and future bookings will become.
+ */
+export type ChannelPreviewBookings = {
+    /**
+     * Those that resemble an import with another number. They will wait in the inbox.
+     */
+    doubtful_count: number;
+    /**
+     * Those that it has, for example from an import. They are updated.
+     */
+    known_count: number;
+    /**
+     * Those that the property does not have yet.
+     */
+    new_count: number;
+    /**
+     * The first 200 pairs of those.
+     */
+    pairs: Array<ChannelPreviewPair>;
+    /**
+     * Whether the channel manager has further bookings, which were not read.
+     */
+    partial: boolean;
 };
 
 /**
@@ -1982,11 +2071,31 @@ export type ChannelPreviewNote = {
      */
     external_id?: string;
     /**
-     * Of the room: `other_currency` (no price is sent), `fewer_units`, `sleeps_more`, `stay_through` (the length of stay is checked on
+     * Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and the preview
+     * ignores their bookings), `stay_limits` (it has a stricter minimum or maximum stay of its own), `sleeps_more`,
+     * `stay_through` (the length of stay is checked on
      * each night), or a rule that ARI cannot express. Of a rate: `not_on_sale`, `restricted` (closed where it is stricter than the
      * room's other rates), `highest_occupancy` (some parties pay more), or `linked` (the channel manager derives it).
      */
     kind: string;
+};
+
+/**
+ * A portal's booking, and an import that may be the same.
+ */
+export type ChannelPreviewPair = {
+    /**
+     * The portal.
+     */
+    channel: string;
+    /**
+     * The id of the booking there.
+     */
+    external_id: string;
+    /**
+     * The imported reservation.
+     */
+    reservation_id: string;
 };
 
 /**
@@ -2027,7 +2136,8 @@ export type ChannelPreviewRoom = {
  * - `channel_stay`: The portal's side, unless the portal has cancelled it.
  * - `desk_stay`: For a `clash` about a room: the desk's side, unless the desk has cancelled it.
  * - `guest_field`: For a `clash` about a text: which one. The reservation has the desk's.
- * - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed.
+ * - `kind`: In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed. A
+ * `requested` booking holds its rooms and is no sale yet. For `not_understood`, see `doubts`.
  */
 export type ChannelProblem = {
     channel_stay?: ClashingStay;
@@ -2043,6 +2153,10 @@ export type ChannelProblem = {
     guest_field?: ChannelGuestField;
     kind: ChannelProblemKind;
     /**
+     * For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and price.
+     */
+    reservation_id?: string;
+    /**
      * For `unmapped_room`: the sender's name or id of the room type.
      */
     room_code?: string;
@@ -2051,7 +2165,7 @@ export type ChannelProblem = {
 /**
  * The kind of a problem of a message.
  */
-export type ChannelProblemKind = 'unmapped_room' | 'currency' | 'clash' | 'invalid' | (string & {});
+export type ChannelProblemKind = 'unmapped_room' | 'currency' | 'clash' | 'resembles_import' | 'requested' | 'not_understood' | 'invalid' | (string & {});
 
 /**
  * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
@@ -2068,22 +2182,32 @@ export type ChannelRateMapping = {
 };
 
 /**
+ * A value that the channel manager does not accept. It is written again after growing pauses, and in each comparison.
+ */
+export type ChannelRefusal = 'fewer_rooms' | 'more_rooms' | 'restrictions' | 'other_price' | 'price_kept' | (string & {});
+
+/**
  * A reservation as a portal has it.
  *
- * - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if the
+ * - `cancellation_fee`: The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and staff gets a task if the
  * rate plan's policy has one.
  * - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
  * - `commission`: The portal's commission. It is credited to the portal's account.
  * - `guest`: The guest. No mail is sent.
- * - `status`: Its status there.
+ * - `included_tourist_tax`: The tourist tax within the totals. It replaces the property's own.
+ * - `paid`: The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+ * - `status`: Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
  * - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
  * and the totals do not contain it. By default it is as in the property's own prices.
+ * - `virtual_card_total`: The amount on that card, if it is not the total.
  */
 export type ChannelReservation = {
     cancellation_fee?: Money;
     collected?: Money;
     commission?: Money;
     guest: ChannelGuest;
+    included_tourist_tax?: Money;
+    paid?: Money;
     /**
      * Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
      */
@@ -2106,6 +2230,11 @@ export type ChannelReservation = {
      * Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
      */
     virtual_card?: boolean;
+    /**
+     * The first day on which that card can be charged. By default, the day of arrival.
+     */
+    virtual_card_from?: string;
+    virtual_card_total?: Money;
 };
 
 /**
@@ -2129,7 +2258,7 @@ export type ChannelRoomMapping = {
 /**
  * The status of a reservation at its portal.
  */
-export type ChannelStatus = 'confirmed' | 'cancelled';
+export type ChannelStatus = 'confirmed' | 'cancelled' | 'requested' | 'no_show';
 
 /**
  * One room of a portal's reservation.
@@ -3827,6 +3956,9 @@ export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link' | 'deposit';
  * - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
  * ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
  * `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
+ * - `portal`: The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory charges and no
+ * deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a block. It can
+ * overbook the hotel: list its offers with `include_sold_out`.
  */
 export type DeskReservationCreate = {
     agreed_price?: Money;
@@ -3876,6 +4008,7 @@ export type DeskReservationCreate = {
      * The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
      */
     payment_terms?: string;
+    portal?: ReservationPortalCreate;
     /**
      * The hotel's own reference.
      */
@@ -4761,9 +4894,10 @@ export type ExternalAmountCorrect = {
 
 /**
  * An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
- * `collected`, its `commission`, the money that was `paid_before` in a former system, or the part of that which the property has paid back.
+ * `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
+ * which the property has paid back.
  */
-export type ExternalAmountKind = 'collected' | 'fee' | 'commission' | 'paid_before' | 'paid_back_in_cash' | 'paid_back_by_transfer';
+export type ExternalAmountKind = 'collected' | 'fee' | 'commission' | 'paid_before' | 'paid_back_in_cash' | 'paid_back_by_transfer' | 'paid';
 
 /**
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
@@ -5115,7 +5249,7 @@ export type Folio = {
  *
  * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
  * former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
- * changes the balance, but no revenue or tax.
+ * changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night or an extra to another payer.
  * - `liability`: Of a gift voucher or a tip, which is no revenue.
  * - `payer`: Who pays the charge, or for whom the payment or refund is.
  * - `write_off_kind`: The expense of a write-off. Only for staff.
@@ -5173,7 +5307,7 @@ export type FolioLine = {
      */
     reason?: string;
     /**
-     * Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+     * Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these parts.
      */
     reduces?: Array<FolioReduction>;
     /**
@@ -5182,7 +5316,7 @@ export type FolioLine = {
     reference?: string;
     /**
      * Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
-     * of its first line.
+     * of its first line. A share follows in the same way, and its positive line always has this number.
      */
     replaces?: number;
     /**
@@ -5274,7 +5408,7 @@ export type FolioLineCreate = {
 /**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | 'chargeback' | 'write_off' | (string & {});
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | 'chargeback' | 'write_off' | 'share' | (string & {});
 
 /**
  * One page of a list.
@@ -5307,11 +5441,11 @@ export type FolioLineReverse = {
 /**
  * The part to split off a charge.
  *
- * - `payer`: The payer of this part; by default that of the line. The rest keeps its payer.
+ * - `payer`: The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
  */
 export type FolioLineSplit = {
     /**
-     * In minor units, with its taxes and before discounts. It must be less than the line's `amount`.
+     * In minor units, with its taxes. It must be less than the line's `amount`.
      */
     amount: number;
     payer?: Payer;
@@ -10009,6 +10143,21 @@ export type RecordPayment = {
 };
 
 /**
+ * The money of a booking in an export that is not yet settled with its portal.
+ *
+ * - `collected`: The part of the payments that the portal has collected and still owes.
+ * - `commission`: The commission that the hotel still owes.
+ */
+export type RecordPortal = {
+    collected: Money;
+    commission: Money;
+    /**
+     * Whether the portal's virtual card is still to be charged.
+     */
+    has_virtual_card: boolean;
+};
+
+/**
  * A review in an export.
  */
 export type RecordReview = {
@@ -10416,6 +10565,12 @@ export type RemainingReplica = {
      */
     why: string;
 };
+
+/**
+ * The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
+ * and payments, `payments` adds only their payments, and `copies` adds nothing.
+ */
+export type RepeatedRows = 'rooms' | 'instalments' | 'payments' | 'copies';
 
 /**
  * A replica.
@@ -11189,6 +11344,7 @@ export type ReservationGuest = {
  *
  * - `date_order`: The order in a date such as `01/02/2027`.
  * - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
+ * - `repeated_rows`: The meaning of rows with the same number, dates and room type.
  */
 export type ReservationImport = {
     /**
@@ -11213,6 +11369,7 @@ export type ReservationImport = {
      * In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
      */
     file?: string;
+    repeated_rows?: RepeatedRows;
     /**
      * The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out the rows of a status
      * or a room type, and any other value itself.
@@ -11290,6 +11447,14 @@ export type ReservationImportResult = {
      * The number of reservations that the property has already.
      */
     unchanged: number;
+    /**
+     * The headings of the columns that are not imported. `columns` can give them a meaning.
+     */
+    unread_columns: Array<string>;
+    /**
+     * The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+     */
+    warnings: Array<ReservationImportGuess>;
 };
 
 /**
@@ -11424,9 +11589,30 @@ export type ReservationPayment = {
 };
 
 /**
+ * The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the reservation.
+ *
+ * - `collected`: The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another amount needs
+ * `refunds:write`.
+ * - `commission`: The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
+ */
+export type ReservationPortalCreate = {
+    /**
+     * The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
+     */
+    channel: string;
+    collected?: Money;
+    commission?: Money;
+    /**
+     * The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
+     */
+    external_id: string;
+};
+
+/**
  * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
  *
  * - `commission`: The portal's commission.
+ * - `portal`: Present for a portal's booking.
  * - `review`: The guest's review, unless it was rejected.
  * - `status`: Neither `held` nor `expired`.
  */
@@ -11469,6 +11655,7 @@ export type ReservationRecord = {
      * Payments and refunds.
      */
     payments: Array<RecordPayment>;
+    portal?: RecordPortal;
     /**
      * The booking number, or the id in the system that it came from.
      */
@@ -14234,6 +14421,10 @@ export type ListOffersQuery = {
      * For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
      */
     override_restrictions?: boolean;
+    /**
+     * For staff: also lists rooms that are sold out or restricted. They can only be booked with a `portal`, which has sold them already.
+     */
+    include_sold_out?: boolean;
     /**
      * For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
      */

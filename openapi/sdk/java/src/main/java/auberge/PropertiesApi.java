@@ -103,6 +103,25 @@ public final class PropertiesApi {
     }
 
     /**
+     * Close the rooms and switch off.
+     *
+     * Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on
+     * and {@code closing} until that was read back, which takes a few minutes, and then switches itself off. Setting
+     * {@code active} ends this at once.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelConnection closeChannelConnection(String hotelId) {
+        return closeChannelConnection(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelConnection closeChannelConnection(String hotelId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/channel-connection/close", List.of(hotelId), null, null, true),
+                options, ChannelConnection.class);
+    }
+
+    /**
      * Compare with the channel manager now.
      *
      * Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
@@ -1513,7 +1532,7 @@ public final class PropertiesApi {
      * children}, {@code name},
      * {@code email}, {@code phone}, {@code country}, {@code paid}, {@code source}, {@code room} and {@code company}. Rows with one
      * reference are the rooms of one reservation. Headings and values are recognised where they have one meaning, and listed in {@code
-     * guesses}; the others are {@code errors} with {@code settled_by}.
+     * guesses}; the others are {@code errors} with {@code settled_by}. Read {@code warnings} and {@code unread_columns} of a dry run first.
      *
      * No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
      * Naming a company also needs {@code reservations:read}.
@@ -2611,8 +2630,8 @@ public final class PropertiesApi {
      * revision does: {@code warnings} then has {@code not_applied}.
      *
      * 202 returns the stored {@code channel_message} instead, which need not be sent again. It waits for staff if it has
-     * an unknown room type, another currency, or a change that clashes with the desk's. Its known rooms are taken
-     * meanwhile.
+     * an unknown room type, another currency, or a change that clashes with the desk's, and while it is {@code requested}.
+     * Its known rooms are taken meanwhile.
      *
      * More than 60 nights or 10 rooms become several reservations, with the references {@code ID}, {@code ID/part-2} and so on.
      * The response is the first, and {@code If-Match} takes its {@code ETag}.
@@ -2702,6 +2721,25 @@ public final class PropertiesApi {
     public void removeStripeAccount(String hotelId, RequestOptions options) {
         transport.sendForBytes(
                 new Call("DELETE", "/v1/properties/{hotel_id}/stripe-account", List.of(hotelId), null, null, false), options);
+    }
+
+    /**
+     * Replace the key of the channel manager's webhook.
+     *
+     * The old {@code webhook_url} stops working at once. Until the new one is entered at the channel manager, bookings
+     * arrive by polling.
+     *
+     * Scope: {@code connections:write} or {@code hotel:manage}.
+     */
+    public ChannelConnection replaceChannelWebhookKey(String hotelId) {
+        return replaceChannelWebhookKey(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ChannelConnection replaceChannelWebhookKey(String hotelId, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/channel-connection/replace-webhook-key", List.of(hotelId), null, null, true),
+                options, ChannelConnection.class);
     }
 
     /**

@@ -791,6 +791,25 @@ public final class ReservationsApi {
     }
 
     /**
+     * Remove the portal of a reservation.
+     *
+     * Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the
+     * amount that the portal was to collect. If it has such an amount or a commission, this needs {@code refunds:write}.
+     * Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public void removePortal(String reservationId) {
+        removePortal(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void removePortal(String reservationId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/reservations/{reservation_id}/portal", List.of(reservationId), null, null, false), options);
+    }
+
+    /**
      * Reverse a line of a folio.
      *
      * Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
@@ -931,6 +950,26 @@ public final class ReservationsApi {
     }
 
     /**
+     * Set the portal of a reservation.
+     *
+     * Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or
+     * corrects them. Its rooms and prices stay, and a deposit is no longer asked for. The amounts stand until the
+     * portal states its own. 422 if another reservation has the number, or once the portal has sent the booking.
+     * Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation setPortal(String reservationId, ReservationPortalCreate body) {
+        return setPortal(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation setPortal(String reservationId, ReservationPortalCreate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/portal", List.of(reservationId), null, body, false),
+                options, Reservation.class);
+    }
+
+    /**
      * Fill in the registration form of a stay.
      *
      * Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
@@ -953,8 +992,10 @@ public final class ReservationsApi {
      * Split a charge.
      *
      * An incidental or a fee is reversed, and two lines with {@code split_from} share its amount, its taxes and its
-     * discounts. Other lines, and those on a valid invoice, get 409 {@code not-splittable}. Nothing is refunded, as with
-     * {@code moveFolioLines}. {@code If-Match} and {@code ETag} have the version of the reservation.
+     * discounts. A night or an extra stays whole and needs another {@code payer}: two lines of the kind {@code share} pass
+     * {@code amount} to that payer, up to what its discounts have left. They follow the charge and lapse with it, and
+     * reversing either takes both back. Other lines, and those on a valid invoice, get 409 {@code not-splittable}. Nothing
+     * is refunded, as with {@code moveFolioLines}. {@code If-Match} and {@code ETag} have the version of the reservation.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */

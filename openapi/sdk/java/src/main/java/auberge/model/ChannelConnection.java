@@ -13,6 +13,8 @@ public final class ChannelConnection {
 
     @JsonProperty("backlog_nights") private int backlogNights;
 
+    @JsonProperty("closing") private boolean closing;
+
     @JsonProperty("compared_at") private Instant comparedAt;
 
     @JsonProperty("comparing") private boolean comparing;
@@ -58,6 +60,19 @@ public final class ChannelConnection {
     /** Sets {@link #backlogNights()}. */
     public ChannelConnection backlogNights(int backlogNights) {
         this.backlogNights = backlogNights;
+        return this;
+    }
+
+    /**
+     * Whether its rooms are being closed, after which it switches off.
+     */
+    public boolean closing() {
+        return closing;
+    }
+
+    /** Sets {@link #closing()}. */
+    public ChannelConnection closing(boolean closing) {
+        this.closing = closing;
         return this;
     }
 

@@ -27,6 +27,8 @@ public final class ChannelDifference {
 
     @JsonProperty("own_value") private Long ownValue;
 
+    @JsonProperty("refusal") private ChannelRefusal refusal;
+
     @JsonProperty("to") private LocalDate to;
 
     /**
@@ -121,7 +123,7 @@ public final class ChannelDifference {
     }
 
     /**
-     * Its subject. Staff has to handle {@code booking_gone} and {@code booking_unreadable}; the others are corrected.
+     * Its subject. Staff has to handle {@code booking_gone}, {@code booking_unreadable} and {@code refused}; the others are corrected.
      */
     public String kind() {
         return kind;
@@ -143,6 +145,19 @@ public final class ChannelDifference {
     /** Sets {@link #ownValue()}. */
     public ChannelDifference ownValue(long ownValue) {
         this.ownValue = ownValue;
+        return this;
+    }
+
+    /**
+     * With {@code refused}: the way in which the channel manager keeps differing.
+     */
+    public ChannelRefusal refusal() {
+        return refusal;
+    }
+
+    /** Sets {@link #refusal()}. */
+    public ChannelDifference refusal(ChannelRefusal refusal) {
+        this.refusal = refusal;
         return this;
     }
 

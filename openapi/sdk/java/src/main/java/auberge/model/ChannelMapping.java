@@ -26,7 +26,8 @@ public final class ChannelMapping {
     }
 
     /**
-     * Each room and each room type at most once.
+     * Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
+     * first.
      */
     public List<ChannelRoomMapping> rooms() {
         return rooms;

@@ -10,6 +10,8 @@ import java.util.List;
  * The latest message about a portal's booking.
  */
 public final class ChannelMessage {
+    @JsonProperty("amounts") private ChannelAmounts amounts;
+
     @JsonProperty("cancelled") private boolean cancelled;
 
     @JsonProperty("channel") private String channel;
@@ -19,6 +21,8 @@ public final class ChannelMessage {
     @JsonProperty("check_out") private LocalDate checkOut;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("doubts") private List<ChannelDoubt> doubts;
 
     @JsonProperty("external_id") private String externalId;
 
@@ -33,6 +37,19 @@ public final class ChannelMessage {
     @JsonProperty("revision") private long revision;
 
     @JsonProperty("status") private ChannelMessageStatus status;
+
+    /**
+     * Its amounts as they were read.
+     */
+    public ChannelAmounts amounts() {
+        return amounts;
+    }
+
+    /** Sets {@link #amounts()}. */
+    public ChannelMessage amounts(ChannelAmounts amounts) {
+        this.amounts = amounts;
+        return this;
+    }
 
     /**
      * Whether the portal has cancelled it.
@@ -96,6 +113,19 @@ public final class ChannelMessage {
     /** Sets {@link #createdAt()}. */
     public ChannelMessage createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The values that were not understood, while the message is open.
+     */
+    public List<ChannelDoubt> doubts() {
+        return doubts;
+    }
+
+    /** Sets {@link #doubts()}. */
+    public ChannelMessage doubts(List<ChannelDoubt> doubts) {
+        this.doubts = doubts;
         return this;
     }
 

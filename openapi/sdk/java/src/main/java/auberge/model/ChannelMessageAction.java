@@ -13,6 +13,9 @@ public enum ChannelMessageAction {
     SET_RATE("set_rate"),
     KEEP_DESK("keep_desk"),
     TAKE_CHANNEL("take_channel"),
+    ACCEPT("accept"),
+    SAME_BOOKING("same_booking"),
+    OTHER_BOOKING("other_booking"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -9,9 +9,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ChannelMessageResolve {
     @JsonProperty("action") private ChannelMessageAction action;
 
+    @JsonProperty("amounts") private ChannelAmounts amounts;
+
     @JsonProperty("channel_price") private Money channelPrice;
 
     @JsonProperty("hotel_price") private Money hotelPrice;
+
+    @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("room_code") private String roomCode;
 
@@ -19,7 +23,7 @@ public final class ChannelMessageResolve {
 
     /**
      * {@code keep_desk} and {@code take_channel} decide all its clashes. {@code dismiss} leaves the rest of the message to be entered
-     * by hand.
+     * by hand. {@code accept} answers its {@code doubts}; an unknown status then counts as confirmed.
      */
     public ChannelMessageAction action() {
         return action;
@@ -28,6 +32,19 @@ public final class ChannelMessageResolve {
     /** Sets {@link #action()}. */
     public ChannelMessageResolve action(ChannelMessageAction action) {
         this.action = action;
+        return this;
+    }
+
+    /**
+     * For {@code accept}: the right amounts, which need {@code refunds:write}. One that is absent stays as it was read.
+     */
+    public ChannelAmounts amounts() {
+        return amounts;
+    }
+
+    /** Sets {@link #amounts()}. */
+    public ChannelMessageResolve amounts(ChannelAmounts amounts) {
+        this.amounts = amounts;
         return this;
     }
 
@@ -54,6 +71,19 @@ public final class ChannelMessageResolve {
     /** Sets {@link #hotelPrice()}. */
     public ChannelMessageResolve hotelPrice(Money hotelPrice) {
         this.hotelPrice = hotelPrice;
+        return this;
+    }
+
+    /**
+     * For {@code same_booking} and {@code other_booking}: that of the problem.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public ChannelMessageResolve reservationId(String reservationId) {
+        this.reservationId = reservationId;
         return this;
     }
 

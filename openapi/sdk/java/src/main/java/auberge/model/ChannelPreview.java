@@ -8,11 +8,27 @@ import java.util.List;
  * The values that a mapping sends.
  */
 public final class ChannelPreview {
+    @JsonProperty("bookings") private ChannelPreviewBookings bookings;
+
     @JsonProperty("currency") private String currency;
 
     @JsonProperty("mapping") private ChannelMapping mapping;
 
     @JsonProperty("rooms") private List<ChannelPreviewRoom> rooms;
+
+    /**
+     * Only with a stored mapping, until the connection is first switched on. {@code compareChannelConnection} has them
+     * read again.
+     */
+    public ChannelPreviewBookings bookings() {
+        return bookings;
+    }
+
+    /** Sets {@link #bookings()}. */
+    public ChannelPreview bookings(ChannelPreviewBookings bookings) {
+        this.bookings = bookings;
+        return this;
+    }
 
     /**
      * The currency of the amounts.

@@ -25,10 +25,11 @@ public final class ChannelPreviewNote {
     }
 
     /**
-     * Of the room: {@code other_currency} (no price is sent), {@code fewer_units}, {@code sleeps_more}, {@code stay_through} (the length of
-     * stay is checked on each night), or a rule that ARI cannot express. Of a rate: {@code not_on_sale}, {@code restricted}
-     * (closed where it is stricter than the room's other rates), {@code highest_occupancy} (some parties pay more), or
-     * {@code linked} (the channel manager derives it).
+     * Of the room: {@code other_currency} (no price is sent), {@code fewer_units}, {@code shared} (other rooms have its room type, and
+     * the preview ignores their bookings), {@code stay_limits} (it has a stricter minimum or maximum stay of its own),
+     * {@code sleeps_more}, {@code stay_through} (the length of stay is checked on each night), or a rule that ARI cannot
+     * express. Of a rate: {@code not_on_sale}, {@code restricted} (closed where it is stricter than the room's other rates),
+     * {@code highest_occupancy} (some parties pay more), or {@code linked} (the channel manager derives it).
      */
     public String kind() {
         return kind;

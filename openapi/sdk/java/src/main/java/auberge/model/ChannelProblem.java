@@ -19,6 +19,8 @@ public final class ChannelProblem {
 
     @JsonProperty("kind") private ChannelProblemKind kind;
 
+    @JsonProperty("reservation_id") private String reservationId;
+
     @JsonProperty("room_code") private String roomCode;
 
     /**
@@ -88,6 +90,7 @@ public final class ChannelProblem {
 
     /**
      * In a {@code clash}, the desk and the portal have changed the same thing. An {@code invalid} message can only be dismissed.
+     * A {@code requested} booking holds its rooms and is no sale yet. For {@code not_understood}, see {@code doubts}.
      */
     public ChannelProblemKind kind() {
         return kind;
@@ -96,6 +99,20 @@ public final class ChannelProblem {
     /** Sets {@link #kind()}. */
     public ChannelProblem kind(ChannelProblemKind kind) {
         this.kind = kind;
+        return this;
+    }
+
+    /**
+     * For {@code resembles_import}: the imported reservation that may be this booking. {@code desk_stay} has its dates and
+     * price.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public ChannelProblem reservationId(String reservationId) {
+        this.reservationId = reservationId;
         return this;
     }
 

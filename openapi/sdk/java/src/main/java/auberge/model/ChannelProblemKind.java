@@ -11,6 +11,9 @@ public enum ChannelProblemKind {
     UNMAPPED_ROOM("unmapped_room"),
     CURRENCY("currency"),
     CLASH("clash"),
+    RESEMBLES_IMPORT("resembles_import"),
+    REQUESTED("requested"),
+    NOT_UNDERSTOOD("not_understood"),
     INVALID("invalid"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");

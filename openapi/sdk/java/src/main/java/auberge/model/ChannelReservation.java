@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -15,6 +16,10 @@ public final class ChannelReservation {
     @JsonProperty("commission") private Money commission;
 
     @JsonProperty("guest") private ChannelGuest guest;
+
+    @JsonProperty("included_tourist_tax") private Money includedTouristTax;
+
+    @JsonProperty("paid") private Money paid;
 
     @JsonProperty("paid_at_channel") private Boolean paidAtChannel;
 
@@ -30,9 +35,13 @@ public final class ChannelReservation {
 
     @JsonProperty("virtual_card") private Boolean virtualCard;
 
+    @JsonProperty("virtual_card_from") private LocalDate virtualCardFrom;
+
+    @JsonProperty("virtual_card_total") private Money virtualCardTotal;
+
     /**
-     * The fee for all rooms that are cancelled or dropped so far. Without it there is none, and staff gets a task if
-     * the rate plan's policy has one.
+     * The fee for all rooms that are cancelled or dropped so far, or for a no-show. Without it there is none, and
+     * staff gets a task if the rate plan's policy has one.
      */
     public Money cancellationFee() {
         return cancellationFee;
@@ -85,6 +94,33 @@ public final class ChannelReservation {
     }
 
     /**
+     * The tourist tax within the totals. It replaces the property's own.
+     */
+    public Money includedTouristTax() {
+        return includedTouristTax;
+    }
+
+    /** Sets {@link #includedTouristTax()}. */
+    public ChannelReservation includedTouristTax(Money includedTouristTax) {
+        this.includedTouristTax = includedTouristTax;
+        return this;
+    }
+
+    /**
+     * The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+     * before if there are no {@code stays}.
+     */
+    public Money paid() {
+        return paid;
+    }
+
+    /** Sets {@link #paid()}. */
+    public ChannelReservation paid(Money paid) {
+        this.paid = paid;
+        return this;
+    }
+
+    /**
      * Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
      */
     public Boolean paidAtChannel() {
@@ -124,7 +160,7 @@ public final class ChannelReservation {
     }
 
     /**
-     * Its status there.
+     * Its status there. A {@code requested} one holds its rooms, and makes no reservation until it is confirmed.
      */
     public ChannelStatus status() {
         return status;
@@ -174,6 +210,32 @@ public final class ChannelReservation {
     /** Sets {@link #virtualCard()}. */
     public ChannelReservation virtualCard(boolean virtualCard) {
         this.virtualCard = virtualCard;
+        return this;
+    }
+
+    /**
+     * The first day on which that card can be charged. By default, the day of arrival.
+     */
+    public LocalDate virtualCardFrom() {
+        return virtualCardFrom;
+    }
+
+    /** Sets {@link #virtualCardFrom()}. */
+    public ChannelReservation virtualCardFrom(LocalDate virtualCardFrom) {
+        this.virtualCardFrom = virtualCardFrom;
+        return this;
+    }
+
+    /**
+     * The amount on that card, if it is not the total.
+     */
+    public Money virtualCardTotal() {
+        return virtualCardTotal;
+    }
+
+    /** Sets {@link #virtualCardTotal()}. */
+    public ChannelReservation virtualCardTotal(Money virtualCardTotal) {
+        this.virtualCardTotal = virtualCardTotal;
         return this;
     }
 }

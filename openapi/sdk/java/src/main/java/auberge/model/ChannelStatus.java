@@ -10,6 +10,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 public enum ChannelStatus {
     CONFIRMED("confirmed"),
     CANCELLED("cancelled"),
+    REQUESTED("requested"),
+    NO_SHOW("no_show"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -35,6 +35,8 @@ public final class DeskReservationCreate {
 
     @JsonProperty("payment_terms") private String paymentTerms;
 
+    @JsonProperty("portal") private ReservationPortalCreate portal;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("requests") private String requests;
@@ -219,6 +221,21 @@ public final class DeskReservationCreate {
     /** Sets {@link #paymentTerms()}. */
     public DeskReservationCreate paymentTerms(String paymentTerms) {
         this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The portal that has sold the stay, whose price is the {@code agreed_price}. The reservation then has no compulsory
+     * charges and no deposit, and the guest gets no confirmation. Not with {@code card}, {@code link}, an option, a day use or a
+     * block. It can overbook the hotel: list its offers with {@code include_sold_out}.
+     */
+    public ReservationPortalCreate portal() {
+        return portal;
+    }
+
+    /** Sets {@link #portal()}. */
+    public DeskReservationCreate portal(ReservationPortalCreate portal) {
+        this.portal = portal;
         return this;
     }
 

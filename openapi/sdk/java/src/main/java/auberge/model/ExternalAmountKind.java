@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * An amount of a reservation from a portal or a former system: the {@code fee} for the portal's rooms that were given
- * up, the amount that it has {@code collected}, its {@code commission}, the money that was {@code paid_before} in a former system,
- * or the part of that which the property has paid back.
+ * up, the amount that it has {@code collected}, its {@code commission}, the money that was {@code paid} at the channel manager or
+ * {@code paid_before} in a former system, or the part of that which the property has paid back.
  */
 public enum ExternalAmountKind {
     COLLECTED("collected"),
@@ -16,6 +16,7 @@ public enum ExternalAmountKind {
     PAID_BEFORE("paid_before"),
     PAID_BACK_IN_CASH("paid_back_in_cash"),
     PAID_BACK_BY_TRANSFER("paid_back_by_transfer"),
+    PAID("paid"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

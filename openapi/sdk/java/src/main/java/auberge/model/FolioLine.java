@@ -126,7 +126,8 @@ public final class FolioLine {
     /**
      * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}. Staff posts an {@code incidental}. A
      * portal or a former system has collected {@code paid_elsewhere}. A {@code chargeback} is a dispute that the hotel has lost.
-     * A {@code write_off} changes the balance, but no revenue or tax.
+     * A {@code write_off} changes the balance, but no revenue or tax. Two lines of the kind {@code share} pass a part of a night
+     * or an extra to another payer.
      */
     public FolioLineKind kind() {
         return kind;
@@ -258,7 +259,8 @@ public final class FolioLine {
     }
 
     /**
-     * Of a discount or a waived fee: its share of each line that it reduces. Its {@code taxes} are those of these shares.
+     * Of a discount, a waived fee or a share: its part of each line that it is for. Its {@code taxes} are those of these
+     * parts.
      */
     public List<FolioReduction> reduces() {
         return reduces;
@@ -285,7 +287,8 @@ public final class FolioLine {
 
     /**
      * Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
-     * shrunk: the number of its first line.
+     * shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
+     * number.
      */
     public Integer replaces() {
         return replaces;

@@ -19,6 +19,7 @@ public enum FolioLineKind {
     PAID_ELSEWHERE("paid_elsewhere"),
     CHARGEBACK("chargeback"),
     WRITE_OFF("write_off"),
+    SHARE("share"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -12,7 +12,7 @@ public final class FolioLineSplit {
     @JsonProperty("payer") private Payer payer;
 
     /**
-     * In minor units, with its taxes and before discounts. It must be less than the line's {@code amount}.
+     * In minor units, with its taxes. It must be less than the line's {@code amount}.
      */
     public long amount() {
         return amount;
@@ -25,7 +25,8 @@ public final class FolioLineSplit {
     }
 
     /**
-     * The payer of this part; by default that of the line. The rest keeps its payer.
+     * The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its
+     * payer.
      */
     public Payer payer() {
         return payer;

@@ -30,6 +30,8 @@ public final class ListOffersParams {
 
     @JsonProperty("override_restrictions") private Boolean overrideRestrictions;
 
+    @JsonProperty("include_sold_out") private Boolean includeSoldOut;
+
     @JsonProperty("block_id") private String blockId;
 
     @JsonProperty("company_id") private String companyId;
@@ -188,6 +190,20 @@ public final class ListOffersParams {
     /** Sets {@link #overrideRestrictions()}. */
     public ListOffersParams overrideRestrictions(boolean overrideRestrictions) {
         this.overrideRestrictions = overrideRestrictions;
+        return this;
+    }
+
+    /**
+     * For staff: also lists rooms that are sold out or restricted. They can only be booked with a {@code portal}, which
+     * has sold them already.
+     */
+    public Boolean includeSoldOut() {
+        return includeSoldOut;
+    }
+
+    /** Sets {@link #includeSoldOut()}. */
+    public ListOffersParams includeSoldOut(boolean includeSoldOut) {
+        this.includeSoldOut = includeSoldOut;
         return this;
     }
 

@@ -20,6 +20,8 @@ public final class ReservationImport {
 
     @JsonProperty("file") private String file;
 
+    @JsonProperty("repeated_rows") private RepeatedRows repeatedRows;
+
     @JsonProperty("values") private Map<String, String> values;
 
     /**
@@ -98,6 +100,19 @@ public final class ReservationImport {
     /** Sets {@link #file()}. */
     public ReservationImport file(String file) {
         this.file = file;
+        return this;
+    }
+
+    /**
+     * The meaning of rows with the same number, dates and room type.
+     */
+    public RepeatedRows repeatedRows() {
+        return repeatedRows;
+    }
+
+    /** Sets {@link #repeatedRows()}. */
+    public ReservationImport repeatedRows(RepeatedRows repeatedRows) {
+        this.repeatedRows = repeatedRows;
         return this;
     }
 

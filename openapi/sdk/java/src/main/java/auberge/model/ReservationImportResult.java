@@ -20,6 +20,10 @@ public final class ReservationImportResult {
 
     @JsonProperty("unchanged") private int unchanged;
 
+    @JsonProperty("unread_columns") private List<String> unreadColumns;
+
+    @JsonProperty("warnings") private List<ReservationImportGuess> warnings;
+
     /**
      * The number of valid reservations that are new.
      */
@@ -95,6 +99,32 @@ public final class ReservationImportResult {
     /** Sets {@link #unchanged()}. */
     public ReservationImportResult unchanged(int unchanged) {
         this.unchanged = unchanged;
+        return this;
+    }
+
+    /**
+     * The headings of the columns that are not imported. {@code columns} can give them a meaning.
+     */
+    public List<String> unreadColumns() {
+        return unreadColumns;
+    }
+
+    /** Sets {@link #unreadColumns()}. */
+    public ReservationImportResult unreadColumns(List<String> unreadColumns) {
+        this.unreadColumns = unreadColumns;
+        return this;
+    }
+
+    /**
+     * The assumptions to check before an import, such as that no column gives a name, a price or the amount paid.
+     */
+    public List<ReservationImportGuess> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public ReservationImportResult warnings(List<ReservationImportGuess> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }

@@ -32,6 +32,8 @@ public final class ReservationRecord {
 
     @JsonProperty("payments") private List<RecordPayment> payments;
 
+    @JsonProperty("portal") private RecordPortal portal;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("requests") private String requests;
@@ -186,6 +188,19 @@ public final class ReservationRecord {
     /** Sets {@link #payments()}. */
     public ReservationRecord payments(List<RecordPayment> payments) {
         this.payments = payments;
+        return this;
+    }
+
+    /**
+     * Present for a portal's booking.
+     */
+    public RecordPortal portal() {
+        return portal;
+    }
+
+    /** Sets {@link #portal()}. */
+    public ReservationRecord portal(RecordPortal portal) {
+        this.portal = portal;
         return this;
     }
 
