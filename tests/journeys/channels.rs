@@ -77,5 +77,46 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     let result = importer.post(&records, &json!({"items": items})).await.expect(200).json();
     assert_eq!(result, json!({"created": 0, "unchanged": items.as_array().unwrap().len()}));
     importer.put(&path, &booking(9, 5)).await.expect(403);
+
+    a_request_becomes_a_booking_with_amounts(&desk, &admin, &base, &room_type).await;
     server.assert_invariants().await;
+}
+
+async fn a_request_becomes_a_booking_with_amounts(
+    desk: &Caller,
+    admin: &Caller,
+    base: &str,
+    room_type: &Value,
+) {
+    let path = format!("{base}/channel-reservations/portal/A3");
+    let money = |amount: i64| json!({"amount": amount, "currency": "PLN"});
+    let revision = |revision, status, tax| {
+        let mut booking = portal_booking(room_type, revision, status, 2);
+        (booking["paid"], booking["included_tourist_tax"]) = (money(5_000), money(tax));
+        booking
+    };
+    let held =
+        desk.put(&path, &revision(1, "requested", 800)).await.expect(202).json()["channel_message"].take();
+    assert_eq!(held["problems"], json!([{"kind": "requested"}]));
+    let amounts = json!({"total": money(20_000), "included_tourist_tax": money(800), "paid": money(5_000)});
+    assert_eq!(held["amounts"], amounts);
+    assert!(held["reservation_id"].is_null(), "{held}");
+
+    // The tax cannot be more than the price that includes it.
+    let odd =
+        desk.put(&path, &revision(2, "confirmed", 80_000)).await.expect(202).json()["channel_message"].take();
+    assert_eq!(odd["problems"], json!([{"kind": "not_understood"}]));
+    assert_eq!(odd["doubts"][0]["kind"], "sum");
+    let resolve = format!("{base}/channel-messages/{}/resolve", odd["id"].as_str().unwrap());
+    let answer = json!({"action": "accept", "amounts": {"included_tourist_tax": money(800)}});
+    assert_eq!(desk.post(&resolve, &answer).await.expect(403).json()["scopes"], json!(["refunds:write"]));
+    assert_eq!(admin.post(&resolve, &answer).await.expect(200).json()["status"], "applied");
+    let booked = desk.get(&path).await.expect(200).json();
+    assert_eq!((&booked["total"], &booked["paid"]), (&money(20_000), &money(5_000)));
+
+    let mut with_card = revision(3, "confirmed", 800);
+    (with_card["virtual_card"], with_card["virtual_card_from"]) = (json!(true), json!(day(19)));
+    with_card["virtual_card_total"] = json!({"amount": 15_000, "currency": "GBP"});
+    let waiting = desk.put(&path, &with_card).await.expect(202).json();
+    assert_eq!(waiting["channel_message"]["problems"][0]["kind"], "currency");
 }

@@ -125,6 +125,17 @@ async fn reservations_are_imported_once_and_reported() {
         assert!(asked.refused().contains("nothing was imported"));
         command.extend(option);
     }
+    let preview =
+        [&command[..], &["--column", "adults=", "--column", "guests=", "--default", "adults=2"]].concat();
+    let warned = server.operate(&[&preview[..], &["--dry-run"]].concat());
+    assert!(
+        warned.err.contains("not read: “Pax”") && warned.err.contains("warning: No column"),
+        "{warned:?}"
+    );
+    let printed = server.operate(&[&preview[..], &["--dry-run", "--json"]].concat()).done();
+    let printed: serde_json::Value = serde_json::from_str(&printed).unwrap();
+    assert_eq!(printed["unread_columns"], serde_json::json!(["Pax"]));
+    assert_eq!(printed["warnings"].as_array().unwrap().len(), 2);
     assert_eq!(server.operate(&command).done().trim(), "1 created, 0 unchanged");
     let report = format!("/v1/properties/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
     assert_eq!(admin.get(&report).await.expect(200).json()["items"][1]["rooms_sold"], 2);

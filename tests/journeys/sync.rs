@@ -89,6 +89,7 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     let imported =
         importer.post(&format!("{base}/reservations/import"), &json!({"csv": csv})).await.expect(200);
     assert_eq!(imported.json()["created"], 2, "{}", imported.text());
+    assert_eq!(imported.json()["warnings"].as_array().unwrap().len(), 2, "neither names nor payments");
     let invoice = async |of: &Value| {
         let buyer = json!({"name": "Wisła S.A.", "address": "Rynek 1", "city": "Kraków", "country": "PL"});
         let new = json!({"buyer": buyer, "payment_days": 14});

@@ -60,6 +60,7 @@ folio-cancellation-fee = رسوم الإلغاء
 folio-no-show-fee = رسوم عدم الحضور
 folio-departure-fee = رسوم المغادرة المبكرة
 folio-discount = خصم
+folio-share = حصة من تكلفة مقسّمة
 folio-paid-elsewhere = مدفوع لدى جهة أخرى
 folio-payment = دفعة
 folio-refund = استرداد

@@ -51,6 +51,7 @@ folio-cancellation-fee = Stornogebühr
 folio-no-show-fee = Gebühr für Nichtanreise
 folio-departure-fee = Gebühr für vorzeitige Abreise
 folio-discount = Rabatt
+folio-share = Anteil an geteilter Leistung
 folio-paid-elsewhere = Anderweitig bezahlt
 folio-payment = Zahlung
 folio-refund = Erstattung

@@ -58,6 +58,7 @@ folio-cancellation-fee = Cancellation fee
 folio-no-show-fee = No-show fee
 folio-departure-fee = Early departure fee
 folio-discount = Discount
+folio-share = Share of a split charge
 folio-paid-elsewhere = Paid elsewhere
 folio-payment = Payment
 folio-refund = Refund

@@ -54,6 +54,7 @@ folio-cancellation-fee = Cargo por cancelación
 folio-no-show-fee = Cargo por no presentarse
 folio-departure-fee = Cargo por salida anticipada
 folio-discount = Descuento
+folio-share = Parte de un cargo dividido
 folio-paid-elsewhere = Pagado por otra vía
 folio-payment = Pago
 folio-refund = Reembolso

@@ -54,6 +54,7 @@ folio-cancellation-fee = Frais d’annulation
 folio-no-show-fee = Frais de non-présentation
 folio-departure-fee = Frais de départ anticipé
 folio-discount = Remise
+folio-share = Part de frais partagés
 folio-paid-elsewhere = Réglé par ailleurs
 folio-payment = Paiement
 folio-refund = Remboursement

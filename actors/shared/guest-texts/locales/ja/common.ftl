@@ -45,6 +45,7 @@ folio-cancellation-fee = キャンセル料
 folio-no-show-fee = 不泊料
 folio-departure-fee = 早期出発手数料
 folio-discount = 割引
+folio-share = 料金の分担
 folio-paid-elsewhere = 他の窓口でお支払い済み
 folio-payment = お支払い
 folio-refund = 返金

@@ -54,6 +54,7 @@ folio-cancellation-fee = Taxa de cancelamento
 folio-no-show-fee = Taxa de não comparecimento
 folio-departure-fee = Taxa de saída antecipada
 folio-discount = Desconto
+folio-share = Parte de um valor dividido
 folio-paid-elsewhere = Pago por outro meio
 folio-payment = Pagamento
 folio-refund = Reembolso
