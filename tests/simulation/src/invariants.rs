@@ -10,13 +10,13 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     FolioItem, GetOffers, Offer, PaymentOutcome, RefundStatus as ReservationRefundStatus, Refusal,
-    Reservation, Status, TimelineEvent,
+    Reservation, Status, StayState, TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
 use domain::{EventId, Money, ReservationId, StayDates, UserId};
 use payments::Payments;
 use protocol::Principal;
-use reservations::Reservations;
+use reservations::{Reservations, zone};
 use search::Search;
 
 use crate::Violation;
@@ -300,6 +300,15 @@ fn was_confirmed_by_staff_payment(reservation: &Reservation) -> bool {
     !agreed_at_hotel(reservation) && payments.next().is_some_and(|first| !first.is_at_bank())
 }
 
+/// The fee for one room's no-show fell due when the other rooms were over without a check-in. Such a stay gets a task, and no mail.
+fn is_left_to_night_audit(reservation: &Reservation) -> bool {
+    let zone = zone::named(&reservation.time_zone);
+    let is_late = |at| zone::today(&zone, at) >= reservation.departure();
+    let mut states = reservation.stays.iter().map(|stay| &stay.state);
+    reservation.is_in_doubt()
+        && states.any(|state| matches!(state, StayState::NoShow { final_at, .. } if is_late(*final_at)))
+}
+
 const fn over(status: Status) -> bool {
     match status {
         Status::Cancelled | Status::NoShow | Status::Expired => true,
@@ -360,6 +369,7 @@ pub fn overdue_amounts_are_requested(world: &mut World) -> Result<(), Violation>
             && !was_changed(&found)
             && !has_other_payers(&found)
             && !was_confirmed_by_staff_payment(&found)
+            && !is_left_to_night_audit(&found)
             && !found.has_event(TimelineEvent::PaymentRequested);
         if is_collected {
             return Err(format!(
