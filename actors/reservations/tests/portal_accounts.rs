@@ -237,6 +237,18 @@ fn credit_from_a_former_system_is_paid_back_or_corrected() {
     assert!(adjustments(&bench).ends_with(&[(refund, 25_000), (reversal, 15_000), (reversal, 20_000)]));
 }
 
+#[test]
+fn credit_that_is_paid_back_by_transfer_leaves_the_bank_account() {
+    let bench = open();
+    let found = imported(&bench);
+    cancel(&bench, &clerk(), found.id).unwrap();
+    set(&bench, &found, ExternalAmount::PaidBackByTransfer, 25_000).unwrap();
+    let request = GetBalances { hotel: found.hotel, date: date(DAY), ledger: None, after: None, limit: 1 };
+    let accounts = bench.call(&clerk(), request).unwrap().accounts;
+    let bank = accounts.iter().find(|one| one.account == LedgerAccount::Bank);
+    assert_eq!(bank.map(|one| one.amount), Some(-25_000));
+}
+
 /// A message of the portal or an action at the desk. Most are refused in some states.
 fn act(bench: &ReservationBench, of: &Reservation, revision: u64, (kind, length, amount): (u8, i32, i64)) {
     let reservation = of.id;

@@ -7,7 +7,7 @@ use contracts::payments::{
 use contracts::reservations::{
     CompareCaptured, GetReceiptDetails, ListPaid, ReconcilePayment, Refusal, Reservation, Status,
 };
-use domain::{Money, PaymentId, ReservationId};
+use domain::{HotelMethod, Money, PaymentId, ReservationId};
 use protocol::Timestamp;
 
 const DAY: &str = "2026-12-24";
@@ -220,5 +220,19 @@ fn the_refund_of_a_cancellation_that_was_taken_back_cancels_nothing() {
     crate::reinstate::reinstate(&bench, &paid).unwrap();
     let payment =
         CapturedPayment { refunds: refunded(10_500), cancelled: true, ..captured(paid.id, paid.id.0) };
+    assert!(!differs(&bench, &payment));
+}
+
+#[test]
+fn moved_credit_that_payments_has_lost_is_credit_again_and_not_refunded() {
+    let bench = open();
+    let paid = confirmed(&bench, &user("ann"), nights(DAY, 1));
+    crate::entered_payments::enter(&bench, &paid, 4_000);
+    report_payouts(&bench, &paid, paid.id.0, refunded(4_000), &[(HotelMethod::MovedCredit, 4_000)]);
+    let balance = || read(&bench, &payments(), paid.id).unwrap().balance();
+    assert_eq!(balance(), 0);
+    let payment = captured(paid.id, paid.id.0);
+    assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Updated, None));
+    assert_eq!(balance(), -4_000);
     assert!(!differs(&bench, &payment));
 }

@@ -1,8 +1,8 @@
 //! Charges of a till: a client with the scope `folio:write` alone.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, GetDayList, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine,
-    Status,
+    CheckIn, CheckOut, DayList, GetDayList, InvalidField, NewLine, PostLine, PostedLine, Refusal,
+    Reservation, ReverseLine, Status,
 };
 use contracts::scope;
 use domain::Percent;
@@ -68,6 +68,17 @@ fn a_reference_is_posted_once_by_each_caller() {
     check_out(&bench, &booked);
     assert_eq!(post("bar", 4_000).map(outcome), Ok((line, 900)));
     assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn a_reference_has_at_most_100_characters_and_is_not_blank() {
+    let bench = open_with(with_other_vat(hotel()));
+    let booked = check_in(&bench, &confirmed(&bench, &user("ann"), nights("2026-11-24", 2)));
+    let post = |text: &str| bench.call(&till("bar"), dinner(&booked, 4_000, Some(text))).map(drop);
+    let invalid = Err(Refusal::Invalid(InvalidField::LineReference { chars_max: 100 }));
+    assert_eq!(post(&"ä".repeat(100)), Ok(()));
+    assert_eq!(post(&"ä".repeat(101)), invalid);
+    assert_eq!(post(" "), invalid);
 }
 
 #[test]

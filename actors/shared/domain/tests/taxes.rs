@@ -1,7 +1,7 @@
 //! Percentage taxes as countries levy them.
 
 use domain::pricing::price_stay;
-use domain::{Currency, Date, Percent, PricePart, TaxBase, TaxRule};
+use domain::{Currency, Date, Percent, PricePart, TaxAmount, TaxBase, TaxKind, TaxRule};
 use proptest::prelude::*;
 
 fn added(percent: f64) -> TaxRule {
@@ -74,6 +74,37 @@ fn a_rate_changes_on_a_date() {
     let rules = [old, new];
     assert_eq!(priced(&[10_900, 12_100, 12_100], 0, &rules), (35_100, vec![(10_000, 900), (20_000, 4_200)]));
     assert_eq!(priced(&[10_900], 0, &rules), (10_900, vec![(10_000, 900)]));
+}
+
+#[test]
+fn amounts_are_of_the_same_tax_only_with_the_same_id_and_rate() {
+    let tax = |id: &str, name: &str, basis_points| TaxAmount {
+        id: id.into(),
+        name: name.into(),
+        kind: TaxKind::Sales,
+        rate: Some(Percent::from_basis_points(basis_points)),
+        ..TaxAmount::default()
+    };
+    let city = tax("city", "City tax", 500);
+    assert!(city.is_same_tax(&tax("city", "Town tax", 500)));
+    assert!(!city.is_same_tax(&tax("city", "City tax", 600)));
+    assert!(!city.is_same_tax(&tax("state", "State tax", 500)));
+}
+
+#[test]
+fn a_share_of_a_tax_has_that_part_of_its_amount_and_base_rounded_half_up() {
+    let tax = |amount, base| TaxAmount { name: "VAT".into(), amount, base, ..TaxAmount::default() };
+    // 526.5 and 7,521.75.
+    assert_eq!(tax(702, 10_029).share(3, 4), tax(527, 7_522));
+}
+
+#[test]
+fn each_tax_has_its_own_base_for_a_night() {
+    let rules = [included(7.0), added(5.0), on(TaxBase::Net, added(7.5))];
+    let nights = [(Date(0), 10_700), (Date(1), 21_400)];
+    let all = price_stay(nights.iter().copied(), 1, 0, &rules, Currency::EUR).taxes;
+    let bases: Vec<_> = all.iter().map(|tax| tax.base_of_night(&all, nights[0], 0, Currency::EUR)).collect();
+    assert_eq!(bases, [10_000, 10_700, 10_000]);
 }
 
 fn rule() -> impl Strategy<Value = TaxRule> {
