@@ -77,7 +77,7 @@ pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;
 pub use paging::{OptionalLimit, Paging};
 pub use payload::{
-    Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes, request_meta, response_meta,
+    Json, MergePatch, Unchecked, Unread, WrittenJson, json_body, json_bytes, request_meta, response_meta,
 };
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};

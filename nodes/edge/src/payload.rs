@@ -140,13 +140,20 @@ impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<
     ) -> poem::Result<Self> {
         if IS_PATCH {
             check_patch_type(request)?;
-        } else {
-            check_content_type(request)?;
         }
         let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
-        let (value, repeated) = parse_json(&bytes).map_err(malformed)?;
-        if repeated.is_empty() { Ok(Self(value, PhantomData)) } else { Err(invalid(repeated).into()) }
+        Ok(Self(json_body(request, &bytes)?, PhantomData))
     }
+}
+
+/// Parses the body of a request.
+///
+/// # Errors
+/// 415 for another media type; 400 for malformed JSON and repeated members.
+pub fn json_body(request: &Request, bytes: &[u8]) -> poem::Result<serde_json::Value> {
+    check_content_type(request)?;
+    let (value, repeated) = parse_json(bytes).map_err(malformed)?;
+    if repeated.is_empty() { Ok(value) } else { Err(invalid(repeated).into()) }
 }
 
 pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {

@@ -71,7 +71,7 @@ pub struct ChannelAmounts {
     included_tourist_tax: Option<Money>,
     /// The amount that the portal collects.
     collected: Option<Money>,
-    /// The amount that was paid to the property at the channel manager.
+    /// The amount that was paid to the hotel at the channel manager.
     paid: Option<Money>,
     /// The fee of a cancellation or a no-show.
     cancellation_fee: Option<Money>,

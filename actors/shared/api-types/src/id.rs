@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use domain::{ReservationId, StayId};
 use edge::ApiError;
 
 /// Parses an id in a path. A malformed id is answered like an unknown one.
@@ -18,6 +19,29 @@ pub fn id_in_path<I: FromStr>(text: &str) -> Result<I, ApiError> {
 /// 400 that names the field.
 pub fn id_in_body<I: FromStr<Err = domain::IdError>>(text: &str, pointer: &str) -> Result<I, ApiError> {
     text.parse().map_err(|error: domain::IdError| ApiError::invalid(pointer, error.to_string()))
+}
+
+/// The number of the stay in a path.
+///
+/// # Errors
+/// 404, also for a stay of another reservation.
+pub fn stay_in_path(reservation: ReservationId, text: &str) -> Result<u16, ApiError> {
+    let stay: StayId = id_in_path(text)?;
+    if stay.reservation != reservation {
+        return Err(ApiError::not_found("The reservation has no stay with this id."));
+    }
+    Ok(stay.number)
+}
+
+/// The number of a stay in a body or query; `pointer` names the field.
+///
+/// # Errors
+/// 422 for a stay of another reservation.
+pub fn stay_in_body(reservation: ReservationId, stay: StayId, pointer: &str) -> Result<u16, ApiError> {
+    if stay.reservation != reservation {
+        return Err(ApiError::unprocessable(pointer, "not a stay of this reservation"));
+    }
+    Ok(stay.number)
 }
 
 /// The version in `If-Match`, for records that count their versions in 32 bits. A larger number never matches.

@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: types of a single API; business rules.
 
+mod body;
 mod bounded;
 mod buyer;
 pub mod channel_message;
@@ -32,11 +33,12 @@ mod stay;
 mod terms;
 mod timeline;
 
+pub use body::{Body, OptionalBody};
 pub use bounded::Bounded;
 pub use buyer::Buyer;
 pub use extra::{BookedExtra, ExtraChoice};
 pub use guest::Guest;
-pub use id::{expected_version, id_in_body, id_in_path};
+pub use id::{expected_version, id_in_body, id_in_path, stay_in_body, stay_in_path};
 pub use meal_plan::MealPlan;
 pub use money::{Balance, Money, currency};
 pub use party::TaxAtHotel;
@@ -47,7 +49,7 @@ pub use refusal::{refused, refused_field};
 pub use restrictions::RatePlanRestriction;
 pub use retry::{claim_key, first_value};
 pub use review::{Review, ReviewAnswer, ReviewStatus};
-pub use schema::{Creation, Members, Schema, Update, changes, invalid, read};
+pub use schema::{Creation, Members, Schema, Update, changes, invalid};
 pub use stay::{contract_date, date, stay};
 pub use terms::PaymentDue;
 pub use timeline::TimelineEntry;

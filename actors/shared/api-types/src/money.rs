@@ -55,7 +55,7 @@ impl Money {
         Ok(domain::Money::new(self.amount, currency(&self.currency, &format!("{pointer}/currency"))?))
     }
 
-    /// The minor units of an amount of a request, which has to be in the currency of the property.
+    /// The minor units of an amount of a request, which has to be in the currency of the hotel.
     ///
     /// # Errors
     /// 400 for an unknown currency or an amount above the limit of prices; 422 for another currency.
@@ -68,7 +68,7 @@ impl Money {
             ));
         }
         if money.currency != currency {
-            let why = format!("the property's prices are in {currency}");
+            let why = format!("the hotel's prices are in {currency}");
             return Err(ApiError::unprocessable(format!("{pointer}/currency"), why));
         }
         Ok(money.amount)

@@ -40,14 +40,6 @@ pub fn invalid(faults: Faults) -> ApiError {
     Problem::new(&problem_types::INVALID).fields(faults.iter().map(field)).into()
 }
 
-/// Reads a body.
-///
-/// # Errors
-/// 400 with all its faults.
-pub fn read<T: Input>(body: &Unchecked<Creation<T>>) -> Result<T, ApiError> {
-    input::read(&body.0).map_err(invalid)
-}
-
 /// Reads the body of a `PATCH`. The members that it [lacks](Unchecked::sent) are blank.
 ///
 /// # Errors
@@ -115,6 +107,7 @@ fn name(shape: &Shape, usage: u8) -> Option<String> {
 fn schema(shape: &Shape, usage: u8, registry: &mut Registry) -> MetaSchemaRef {
     let own = match *shape {
         Shape::Text { kind: TextKind::Date, .. } => MetaSchema::new_with_format("string", "date"),
+        Shape::Text { kind: TextKind::Instant, .. } => MetaSchema::new_with_format("string", "date-time"),
         Shape::Text { min, max, pattern, .. } => MetaSchema {
             min_length: (min > 0).then_some(min),
             max_length: Some(max),
@@ -140,6 +133,7 @@ fn schema(shape: &Shape, usage: u8, registry: &mut Registry) -> MetaSchemaRef {
             maximum: Some(max as f64),
             ..MetaSchema::new_with_format("number", "double")
         },
+        Shape::Any => MetaSchema::ANY,
         Shape::Flag => MetaSchema::new("boolean"),
         Shape::Choice { doc, values, .. } => MetaSchema {
             description: Some(doc),

@@ -122,6 +122,51 @@ ids! {
     EnquiryId "enq_";
 }
 
+/// A stay, as the API names it: `sty_`, the digits of its reservation's id, `_` and its number. Records store only the number.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct StayId {
+    pub reservation: ReservationId,
+    /// From 1, within the reservation.
+    pub number: u16,
+}
+
+impl StayId {
+    /// The prefix of the text form.
+    pub const PREFIX: &'static str = "sty_";
+
+    pub const fn new(reservation: ReservationId, number: u16) -> Self {
+        Self { reservation, number }
+    }
+}
+
+impl std::fmt::Display for StayId {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write(f, Self::PREFIX, self.reservation.0)?;
+        write!(f, "_{}", self.number)
+    }
+}
+
+impl std::str::FromStr for StayId {
+    type Err = IdError;
+
+    fn from_str(text: &str) -> Result<Self, IdError> {
+        let (reservation, number) = text.rsplit_once('_').ok_or(IdError(Self::PREFIX))?;
+        let reservation = ReservationId(read(Self::PREFIX, reservation)?);
+        // One stay has one id, so `01` and `+1` are refused.
+        let number = number.parse().ok().filter(|parsed: &u16| parsed.to_string() == number);
+        Ok(Self { reservation, number: number.ok_or(IdError(Self::PREFIX))? })
+    }
+}
+
+input::text_form!(
+    StayId,
+    Self,
+    input::Shape::line(1, 64),
+    input::Code::new("not-an-id").with("prefix", Self::PREFIX),
+    Self::new(ReservationId(0), 0),
+    |text| text.parse().ok()
+);
+
 const SLOT_BITS: u128 = 0xffff << 112;
 
 impl EventId {

@@ -52,7 +52,7 @@ pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFacto
 pub use id::{
     BlockId, ChannelMessageId, CompanyId, EndpointId, EnquiryId, EventId, ExtraId, FeedId, GuestId, HotelId,
     IdError, InvoiceId, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId,
-    RoomTypeId, SecurityEntryId, UserId,
+    RoomTypeId, SecurityEntryId, StayId, UserId,
 };
 pub use inventory::Inventory;
 pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};

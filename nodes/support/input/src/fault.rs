@@ -93,6 +93,28 @@ impl Faults {
         }
     }
 
+    /// Adds a fault unless exactly one of these members is given: at the first if none is, or else at each further one.
+    pub fn require_one_of(&mut self, members: &[(&'static str, bool)]) {
+        let mut given = members.iter().filter(|(_, is_given)| *is_given).map(|(name, _)| *name);
+        match given.next() {
+            Some(first) => given.for_each(|other| self.forbid_with((other, true), (first, true))),
+            None => {
+                let names: Vec<_> = members.iter().map(|(name, _)| format!("`{name}`")).collect();
+                self.require(members[0].0, false, Code::new("one-of").with("members", names.join(", ")));
+            }
+        }
+    }
+
+    /// Adds a fault of `member` if it is given together with `other`. Each is a name, and whether the input has it.
+    pub fn forbid_with(&mut self, member: (&str, bool), other: (&'static str, bool)) {
+        self.require(member.0, !(member.1 && other.1), Code::new("not-with").with("member", other.0));
+    }
+
+    /// Adds a fault of `member` if it is given without `other`.
+    pub fn allow_only_with(&mut self, member: (&str, bool), other: (&'static str, bool)) {
+        self.require(member.0, !member.1 || other.1, Code::new("only-with").with("member", other.0));
+    }
+
     /// The same faults, with paths from `parent` on. Those of other values keep their paths.
     #[must_use]
     pub fn below(mut self, parent: &str) -> Self {

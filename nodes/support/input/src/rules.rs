@@ -160,6 +160,23 @@ impl Input for bool {
     }
 }
 
+/// An object with any members.
+impl Input for serde_json::Map<String, Value> {
+    fn shape() -> Shape {
+        Shape::Map(Box::new(Shape::Any))
+    }
+    fn read(value: &Value, faults: &mut Faults) -> Self {
+        faults.require("", value.is_object(), Code::new("not-an-object"));
+        value.as_object().cloned().unwrap_or_default()
+    }
+    fn write(value: &Self) -> Value {
+        value.clone().into()
+    }
+    fn blank() -> Self {
+        Self::new()
+    }
+}
+
 /// Null is no value. So is a blank text, unless the text has a least length.
 impl<T, I: Input<T>> Input<Option<T>> for Option<I> {
     fn shape() -> Shape {

@@ -32,6 +32,8 @@ pub enum Shape {
         max: usize,
         item: Box<Shape>,
     },
+    /// Any JSON, such as the data of a template.
+    Any,
     /// An object with any names.
     Map(Box<Shape>),
     Record {
@@ -52,6 +54,8 @@ pub enum TextKind {
     Phone,
     Url,
     Date,
+    /// A date and a time with an offset (RFC 3339).
+    Instant,
     Time,
     Colour,
 }

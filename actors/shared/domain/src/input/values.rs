@@ -1,11 +1,15 @@
 //! Single values.
 
 use input::{Code, Faults, Input, Int, Money, Shape, Text, TextKind, Value, integer, text_form};
+use protocol::Timestamp;
 
 use crate::{Colour, Currency, Date, Percent, TimeOfDay, phone};
 
 /// A price in minor units.
 pub type Amount = Money<0, 1_000_000_000_000>;
+
+/// An amount that is charged, paid or refunded, in minor units. Sums of such amounts do not overflow.
+pub type PositiveAmount = Money<1, 1_000_000_000_000>;
 
 /// The name of a room type, a rate plan, an extra, a season or terms.
 pub type Name = Text<1, 80>;
@@ -131,6 +135,26 @@ text_form!(
     Self::BLACK,
     |text| text.parse().ok()
 );
+
+/// An instant of RFC 3339, to the millisecond.
+pub struct Instant;
+
+impl Input<Timestamp> for Instant {
+    fn shape() -> Shape {
+        Shape::text(TextKind::Instant, 20, 40)
+    }
+    fn read(value: &Value, faults: &mut Faults) -> Timestamp {
+        let parse = |text: &str| text.parse::<jiff::Timestamp>().ok().filter(|_| text.len() <= 40);
+        let instant = input::parsed(value, faults, Code::new("not-an-instant"), parse);
+        Timestamp(instant.map_or(0, |instant| instant.as_millisecond()))
+    }
+    fn write(value: &Timestamp) -> Value {
+        jiff::Timestamp::from_millisecond(value.millis()).map_or(Value::Null, |at| at.to_string().into())
+    }
+    fn blank() -> Timestamp {
+        Timestamp(0)
+    }
+}
 
 impl Input for Percent {
     fn shape() -> Shape {

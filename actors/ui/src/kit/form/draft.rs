@@ -184,7 +184,7 @@ pub(super) fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
             let amount = format::parse_amount(units.locale, size, format::minor_digits(units.currency));
             amount.filter(|amount| amount.at_least == amount.at_most).map(|amount| sign * amount.at_most)
         }
-        Shape::Text { .. } | Shape::Choice { .. } | Shape::Map(_) => None,
+        Shape::Text { .. } | Shape::Choice { .. } | Shape::Map(_) | Shape::Any => None,
     };
     number.map_or_else(|| text.into(), Value::from)
 }

@@ -217,6 +217,7 @@ impl Builder<'_> {
                     TextKind::Url => input("url", None),
                     TextKind::Date => input("date", None),
                     TextKind::Time => input("time", None),
+                    TextKind::Instant => input("text", None),
                     TextKind::Colour => input("color", None),
                 };
                 Field { maxlength: Some(max), ..field }
@@ -243,7 +244,7 @@ impl Builder<'_> {
             },
             (&Shape::Decimal { min, .. }, _) => input("text", (min >= 0).then_some("decimal")),
             (Shape::Flag, _) => Field { control: "checkbox", ..input("checkbox", None) },
-            (Shape::Choice { .. } | Shape::Map(_), _) => input("text", None),
+            (Shape::Choice { .. } | Shape::Map(_) | Shape::Any, _) => input("text", None),
         };
         // The fields of its parts have taken their own errors.
         let is_own = |other: &&String| {
