@@ -18,14 +18,14 @@ RESOURCES = {"keys": "signingKeys"}
 # Names where the general rule gives none, or an unclear one.
 NAMES = {
     "endSessions": "endAll",
-    "getPropertyCalendar": "getCalendars",
-    "importProperties": "importAll",
+    "getHotelCalendar": "getCalendars",
+    "importHotels": "importAll",
     "voidPayment": "voidPayment",
     "listSecurityEntries": "list",
     "listWebhookDeliveries": "listDeliveries",
     "registerUser": "register",
     "replayWebhookDelivery": "replayDelivery",
-    "setPropertyCalendar": "setCalendars",
+    "setHotelCalendar": "setCalendars",
 }
 
 

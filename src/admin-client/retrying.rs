@@ -96,7 +96,7 @@ impl<'a> RetryingClient<'a> {
         let mut response = self.server.request(Method::GET, path).send().await?;
         if response.status() == reqwest::StatusCode::UNAUTHORIZED {
             // This renews the token.
-            self.get::<serde::de::IgnoredAny>("/v1/properties?limit=1").await?;
+            self.get::<serde::de::IgnoredAny>("/v1/hotels?limit=1").await?;
             response = self.server.request(Method::GET, path).send().await?;
         }
         let status = response.status();

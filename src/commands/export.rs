@@ -32,7 +32,7 @@ pub struct Arguments {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { folder, hotel, json, target } = arguments;
     let mut server = RetryingClient::sign_in(&target).await?;
-    let base = format!("/v1/properties/{hotel}");
+    let base = format!("/v1/hotels/{hotel}");
     let property: Value = server.get(&base).await?;
     let audit: Value = server.get(&format!("{base}/night-audit")).await?;
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
@@ -63,7 +63,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     export.write("property.json", format!("{property:#}\n").as_bytes())?;
     export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
     let mut rows =
-        Rows::new(File::create(folder.join("reservations.csv"))?, text(&property["currency"]).parse()?)?;
+        Rows::new(File::create(folder.join("reservations.csv"))?, text(&hotel["currency"]).parse()?)?;
     let path = format!("{base}/export/reservations?limit=100");
     let reservations = export.list("reservations.jsonl", &path, |record| Ok(rows.add(&record)?)).await?;
     rows.finish()?;

@@ -78,7 +78,7 @@ export async function channelManager() {
   await shoot(page, "desk-channel-preview");
   assert(!(await night()).price1, "nothing is sent before the connection is on");
   // Writing back what the API has read changes nothing, so the page's button still applies.
-  const api = await administrator(page), path = `/v1/properties/${hotel}/channel-connection`;
+  const api = await administrator(page), path = `/v1/hotels/${hotel}/channel-connection`;
   const read = await api("GET", path);
   assert.deepEqual(await api("PATCH", path, read), read);
 

@@ -29,7 +29,7 @@ export async function desk() {
   const link = new URL(await mailed(email, "/verify-email?token="));
   await api("POST", "/v1/users/verify-email", { token: link.searchParams.get("token") });
   token = issued.access_token;
-  const { items: [hotel] } = await api("GET", `/v1/hotels?city=Munich&check_in=${inDays(1)}&check_out=${inDays(2)}&guests=2&limit=1`);
+  const { items: [hotel] } = await api("GET", `/v1/search/hotels?city=Munich&check_in=${inDays(1)}&check_out=${inDays(2)}&guests=2&limit=1`);
   await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [hotel.id], role: "manager" });
 
   // Who works at one hotel lands at its front desk.
@@ -118,7 +118,7 @@ export async function desk() {
   // Bookings whose taxes change are shown first.
   if (await page.locator("[name=reviewed]").count()) await save(page);
   await notice(page, "Saved.");
-  const { taxes: [vat] } = await api("GET", `/v1/properties/${hotel.id}`);
+  const { taxes: [vat] } = await api("GET", `/v1/hotels/${hotel.id}`);
   assert.deepEqual([vat.percent, vat.base, vat.valid_until], [9.975, "compound", lastNight]);
   await check("hotel");
 

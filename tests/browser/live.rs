@@ -116,7 +116,8 @@ async fn every_node_applies_the_settings_that_were_saved_on_one() {
     }
     let offers = eventually("offers", || async {
         let (anyone, stay) = (server.anyone(), Stay::from_day(30, 1).query());
-        let found = anyone.get(&format!("/v1/hotels?city=Krak%C3%B3w&{stay}")).attempt().await.ok()?.json();
+        let found =
+            anyone.get(&format!("/v1/search/hotels?city=Krak%C3%B3w&{stay}")).attempt().await.ok()?.json();
         let offers = anyone
             .get(&format!("/v1/hotels/{}/offers?{stay}", found["items"][0]["id"].as_str()?))
             .attempt()

@@ -23,7 +23,7 @@ export async function administrator(page) {
 export async function manager(page, more = {}) {
   const api = await administrator(page);
   const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } });
-  const { id } = await api("POST", "/v1/properties", {
+  const { id } = await api("POST", "/v1/hotels", {
     reference: "lake", name: "Inn by the Lake", city: "Annecy", country: "FR", latitude: 45.899, longitude: 6.128, time_zone: "Europe/Paris",
     acknowledged_uncertified: ["cash"],
     currency: "EUR", taxes: [{ name: "VAT", percent: 10, included: true }, { id: "food", name: "VAT", percent: 5.5, included: true, applies_to: "other" }],

@@ -72,10 +72,10 @@ export async function week() {
   await chart(page);
 
   // The open chart shows a portal's bookings, of which the second finds no room.
-  const suite = (await api("GET", `/v1/properties/${hotel}`)).room_types[1].id;
+  const suite = (await api("GET", `/v1/hotels/${hotel}`)).room_types[1].id;
   for (const name of ["Pia Portal", "Otto Over"]) {
     const stays = [{ room_type_id: suite, check_in: day(4), check_out: day(6), adults: 2, total: { amount: 34000, currency: "EUR" } }];
-    await api("PUT", `/v1/properties/${hotel}/channel-reservations/portal/${name[0]}`, { revision: 1, status: "confirmed", guest: { name }, stays, paid_at_channel: true });
+    await api("PUT", `/v1/hotels/${hotel}/channel-reservations/portal/${name[0]}`, { revision: 1, status: "confirmed", guest: { name }, stays, paid_at_channel: true });
   }
   await bar(page, "Otto Over").waitFor();
   await shoot(page, "desk-chart");

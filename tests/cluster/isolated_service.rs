@@ -49,7 +49,7 @@ async fn the_node_of_an_isolated_service_can_be_killed_and_restarted() {
     let history = History::begin(&cluster).await;
     history.use_nodes(&cluster, &["n1", "n2", "n3"]);
     history.wait_for_operations(MEANWHILE).await;
-    let search = "/v1/hotels?city=Krak%C3%B3w&check_in=";
+    let search = "/v1/search/hotels?city=Krak%C3%B3w&check_in=";
     let search =
         format!("{search}{}&check_out={}&guests=2&rooms=1", test_support::day(300), test_support::day(301));
     let found = || async {

@@ -182,7 +182,7 @@ async fn assert_serves(admin: &Caller, expected: &Expected, hotel: &str, release
     expected.assert_served_by(admin).await;
     expected.assert_booking_works(admin).await;
 
-    let rooms = admin.get(&format!("/v1/properties/{}/rooms", expected.hotel)).await.expect(200).json();
+    let rooms = admin.get(&format!("/v1/hotels/{}/rooms", expected.hotel)).await.expect(200).json();
     let is_repaired = |room: &Value| !text(&room["number"]).contains(char::is_uppercase);
     let repaired: BTreeSet<bool> = rooms["items"].as_array().unwrap().iter().map(is_repaired).collect();
     assert_eq!(repaired, BTreeSet::from([release.has_repaired_rooms]), "{rooms}");
@@ -199,14 +199,14 @@ async fn new_hotel(admin: &Caller) -> String {
     let mut hotel = test_support::hotel(test_support::IN_FIRST_SHARD, "The Inn", 200);
     hotel["vat_id"] = "DE123456789".into();
     hotel["taxes"] = json!([{"name": "VAT", "percent": 7, "included": true, "kind": "vat"}]);
-    let imported = admin.post("/v1/properties/import", &json!([hotel])).await.expect(200).json();
+    let imported = admin.post("/v1/hotels/import", &json!([hotel])).await.expect(200).json();
     text(&imported["items"][0]["hotel_id"]).to_owned()
 }
 
 /// Records a stay for 300.00, and returns its invoice.
 async fn invoice(admin: &Caller, hotel: &str) -> Value {
     static STAYS: AtomicUsize = AtomicUsize::new(0);
-    let (path, nth) = (format!("/v1/properties/{hotel}"), STAYS.fetch_add(1, Ordering::Relaxed));
+    let (path, nth) = (format!("/v1/hotels/{hotel}"), STAYS.fetch_add(1, Ordering::Relaxed));
     let property = admin.get(&path).await.expect(200).json();
     let stay = json!({
         "room_type_id": property["room_types"][0]["id"], "check_in": day(2), "check_out": day(5), "adults": 2,

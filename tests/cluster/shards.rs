@@ -32,7 +32,7 @@ async fn hotels_sell_and_lists_answer_while_other_shards_are_down() {
     let ids = |page: &Value| {
         Vec::from_iter(page["items"].as_array().unwrap().iter().map(|item| text(&item["id"]).to_owned()))
     };
-    let whole = admin.get("/v1/properties?limit=100").await.expect(200).json();
+    let whole = admin.get("/v1/hotels?limit=100").await.expect(200).json();
     assert_eq!((ids(&whole).len(), whole.get("unreachable")), (HOTELS, None));
     let mut partners = Vec::new();
     for _ in 0..PARTNERS {
@@ -41,7 +41,7 @@ async fn hotels_sell_and_lists_answer_while_other_shards_are_down() {
 
     cluster.kill("n3");
     let part = eventually("a list without n3", || async {
-        let answer = admin.get("/v1/properties?limit=100").attempt().await.ok()?;
+        let answer = admin.get("/v1/hotels?limit=100").attempt().await.ok()?;
         (answer.status == 200).then(|| answer.json())
     })
     .await;
@@ -61,7 +61,7 @@ async fn hotels_sell_and_lists_answer_while_other_shards_are_down() {
 
     cluster.start("n3").await;
     eventually("the whole list", || async {
-        (ids(&admin.get("/v1/properties?limit=100").await.expect(200).json()).len() == HOTELS).then_some(())
+        (ids(&admin.get("/v1/hotels?limit=100").await.expect(200).json()).len() == HOTELS).then_some(())
     })
     .await;
 }

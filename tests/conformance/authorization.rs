@@ -17,8 +17,8 @@ const OPEN: &[&str] = &[
     // Public data.
     "listCities",
     "listDestinations",
-    "listHotels",
-    "getHotel",
+    "searchHotels",
+    "getHotelProfile",
     "listOffers",
     "listNightPrices",
     "listReviews",

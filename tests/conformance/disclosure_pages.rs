@@ -90,8 +90,7 @@ async fn a_stale_sign_in_gets_no_document_and_few_contacts_from_any_page_file_or
             seen.add(&answer);
         }
     }
-    for name in
-        ["listGuests", "listRegister", "listPropertyReservations", "getEmergencyList", "getBooksArchive"]
+    for name in ["listGuests", "listRegister", "listHotelReservations", "getEmergencyList", "getBooksArchive"]
     {
         assert!(refused.contains(name), "{name} is not among {refused:?}");
     }

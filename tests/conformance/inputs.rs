@@ -149,8 +149,7 @@ async fn a_null_in_a_change_is_refused_unless_the_member_is_nullable() {
 #[tokio::test]
 async fn a_null_clears_what_is_nullable() {
     let server = test_support::TestServer::open().await;
-    let (admin, property) =
-        (server.admin().await, format!("/v1/properties/{}", server.hotel_id("river").await));
+    let (admin, property) = (server.admin().await, format!("/v1/hotels/{}", server.hotel_id("river").await));
     let before = admin.get(&property).await.expect(200).json();
     let room_type = format!("{property}/room-types/{}", before["room_types"][0]["id"].as_str().unwrap());
     assert!(before["email"].is_string(), "{before}");
@@ -163,10 +162,8 @@ async fn a_null_clears_what_is_nullable() {
     let flat = admin.patch(&room_type, &json!({ "season": null })).await.expect(200).json();
     assert_eq!(flat["season"]["months"][0], 1000);
     let line = test_support::hotel("twice", "Twice", 1).to_string().replacen('{', "{\"name\":\"Once\",", 1);
-    let imported = admin
-        .request(reqwest::Method::POST, "/v1/properties/import")
-        .bytes("application/x-ndjson", line)
-        .await;
+    let imported =
+        admin.request(reqwest::Method::POST, "/v1/hotels/import").bytes("application/x-ndjson", line).await;
     let result = &imported.expect(200).json()["items"][0];
     assert_eq!(result["problem"]["errors"][0]["pointer"], "/name", "{result}");
 }

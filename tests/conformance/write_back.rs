@@ -51,7 +51,7 @@ impl State {
         hotel["promotions"] = json!([{"code": "SPRING", "amount": 500}]);
         let server = TestServer::plan().hotels(vec![hotel]).open().await;
         let (hotel, admin) = (server.hotel_id("river").await, server.admin().await);
-        let base = format!("/v1/properties/{hotel}");
+        let base = format!("/v1/hotels/{hotel}");
         let property = admin.get(&base).await.expect(200).json();
         let room_type = &property["room_types"][0];
         let create =
@@ -165,7 +165,7 @@ async fn every_resource_can_be_written_back() {
     assert!(count >= 13, "only {count} resources");
 
     // Nested members, and a body that is out of date.
-    let (admin, path) = (&state.admin, state.path("/v1/properties/{hotel_id}/room-types/{room_type_id}"));
+    let (admin, path) = (&state.admin, state.path("/v1/hotels/{hotel_id}/room-types/{room_type_id}"));
     let before = admin.get(&path).await.expect(200);
     let mut room_type = before.json();
     room_type["rate_plans"][1]["name"] = json!("Early bird");
@@ -185,7 +185,7 @@ async fn every_resource_can_be_written_back() {
 async fn a_file_is_added_once_for_each_place() {
     let state = State::new().await;
     let image = std::fs::read(test_support::workspace().join("docs/images/change.png")).unwrap();
-    let (path, room) = (state.path("/v1/properties/{hotel_id}/photos"), &state.ids["{room_type_id}"]);
+    let (path, room) = (state.path("/v1/hotels/{hotel_id}/photos"), &state.ids["{room_type_id}"]);
     let photo =
         json!({"image": data_encoding::BASE64.encode(&image), "alt_text": "Bath", "room_type_id": room});
     for _ in 0..2 {

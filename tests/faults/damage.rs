@@ -96,7 +96,7 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     server.try_start().await.expect("the other groups are whole");
 
     let (anyone, stay) = (server.anyone(), Stay::from_day(30, 2).query());
-    let found = anyone.get(&format!("/v1/hotels?city=Krak%C3%B3w&{stay}")).await.expect(200).json();
+    let found = anyone.get(&format!("/v1/search/hotels?city=Krak%C3%B3w&{stay}")).await.expect(200).json();
     let hotel = found["items"][0]["id"].as_str().unwrap();
     anyone.get(&format!("/v1/hotels/{hotel}/offers?{stay}")).await.problem(503, "unavailable");
     assert!(anyone.get("/readyz").await.expect(200).text().contains("reservations/0"));

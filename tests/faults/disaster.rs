@@ -82,7 +82,7 @@ async fn lose_everything(nodes: u16) {
     server.demo = true;
     server.start().await;
     let (partner, admin) = (server.sign_in(&id, &secret).await, server.admin().await);
-    assert_eq!(admin.get("/v1/properties").await.expect(200).json()["items"].as_array().unwrap().len(), 2);
+    assert_eq!(admin.get("/v1/hotels").await.expect(200).json()["items"].as_array().unwrap().len(), 2);
     kept.is_kept(&partner, &admin, &Marks::default()).await;
     eventually("the lost payment to be listed", || async {
         admin.get("/v1/findings?limit=100").await.text().contains(&lost).then_some(())
@@ -171,7 +171,7 @@ async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
         cluster.wait_until_healthy().await;
         let admin = cluster.admin("n2").await;
         assert_eq!(admin.get("/v1/cluster").await.expect(200).json()["epoch"], epoch);
-        let hotels = admin.get("/v1/properties").await.expect(200).json();
+        let hotels = admin.get("/v1/hotels").await.expect(200).json();
         assert_eq!(hotels["items"][0]["reference"], test_support::IN_FIRST_SHARD);
         shipped(&admin).await;
     }

@@ -50,7 +50,7 @@ async fn a_full_disk_refuses_and_loses_nothing() {
     println!("{} holds on the full disk, then {refused} refusals", ledger.lock().unwrap().reservations.len());
     // Guests still find hotels. If `search` was writing when the log failed, it is opened again first.
     let (anyone, search) =
-        (server.anyone(), format!("/v1/hotels?city=Krak%C3%B3w&{}", Stay::from_day(30, 1).query()));
+        (server.anyone(), format!("/v1/search/hotels?city=Krak%C3%B3w&{}", Stay::from_day(30, 1).query()));
     let found = test_support::eventually("a search on the full disk", || async {
         Some(anyone.get(&search).await).filter(|answer| answer.status != 503)
     })

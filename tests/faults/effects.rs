@@ -16,7 +16,7 @@ async fn an_effect_during_which_the_process_died_twice_is_parked() {
     // It never answers, so each download lasts until the server ends.
     let portal = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let mut server = TestServer::open().await;
-    let (admin, hotel) = (server.admin().await, format!("/v1/properties/{}", server.hotel_id("attic").await));
+    let (admin, hotel) = (server.admin().await, format!("/v1/hotels/{}", server.hotel_id("attic").await));
     let room_type = &admin.get(&hotel).await.expect(200).json()["room_types"][0]["id"];
     let room = json!({"number": "1", "room_type_id": room_type});
     let room = admin.post(&format!("{hotel}/rooms"), &room).await.expect(201).json();

@@ -27,7 +27,7 @@ async fn serves(cluster: &Cluster, name: &str) {
 
 /// Waits until search has rooms in exactly these hotels. The server may start again meanwhile.
 async fn found(anyone: &Caller, names: &[&str]) {
-    let path = format!("/v1/hotels?city=Krak%C3%B3w&{}", Stay::from_day(30, 1).query());
+    let path = format!("/v1/search/hotels?city=Krak%C3%B3w&{}", Stay::from_day(30, 1).query());
     eventually(&format!("search to find {names:?}"), || async {
         let page = anyone.get(&path).attempt().await.ok()?.json();
         let mut listed: Vec<_> = page["items"].as_array()?.iter().map(|hotel| text(&hotel["name"])).collect();

@@ -31,7 +31,7 @@ async fn roles_go_to_verified_accounts_only() {
     server.mail(&person.email, "Your permissions were changed").await;
     let clerk = person.signed_in(&server, "hotel:manage profile").await;
     assert_eq!(clerk.get("/v1/users/me").await.expect(200).json()["hotels"], json!(["*"]));
-    let hotels = clerk.get("/v1/properties").await.expect(200).json();
+    let hotels = clerk.get("/v1/hotels").await.expect(200).json();
     assert!(hotels["items"].as_array().is_some_and(|hotels| hotels.len() > 1), "{hotels}");
     let none = server.operate(&["user", "grant", &person.email, "--json"]).done();
     assert_eq!(parsed(&none)["hotels"], json!([]));
@@ -52,10 +52,10 @@ async fn a_client_manages_the_hotels_that_it_names() {
     {
         let created = parsed(&created.done());
         let client = server.sign_in(text(&created["client_id"]), text(&created["client_secret"])).await;
-        let found = client.get("/v1/properties").await.expect(200).json();
+        let found = client.get("/v1/hotels").await.expect(200).json();
         let found = found["items"].as_array().map_or(0, Vec::len);
         assert_eq!(found.min(2), count, "{created}");
-        let hotel = client.get(&format!("/v1/properties/{river}")).await;
+        let hotel = client.get(&format!("/v1/hotels/{river}")).await;
         assert_eq!(hotel.status / 100, if count == 0 { 4 } else { 2 }, "{created}");
     }
     let both = create(&["--hotel", &river, "--all-hotels"]);

@@ -35,7 +35,7 @@ struct Accountant {
 impl Accountant {
     async fn download(&self, name: &str, from: i64, to: i64) -> PathBuf {
         let path = format!(
-            "/v1/properties/{}/books.zip?from={}&to={}&without_pdfs=true",
+            "/v1/hotels/{}/books.zip?from={}&to={}&without_pdfs=true",
             self.hotel,
             day(from),
             day(to)
@@ -101,7 +101,7 @@ async fn the_script_in_the_guide_verifies_a_download_and_finds_changes() {
 
     let issued = issue(&admin, &partner, &hotel).await;
     let [first, note, second, last] = issued.each_ref().map(|one| text(&one["number"]));
-    let books = format!("/v1/properties/{hotel}/books?from={}&to={}", day(7), day(7));
+    let books = format!("/v1/hotels/{hotel}/books?from={}&to={}", day(7), day(7));
     let last_day = eventually("the days to close", || async {
         admin.get(&books).await.expect(200).json()["closed_days"].get(0).cloned()
     })

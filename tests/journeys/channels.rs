@@ -20,7 +20,7 @@ pub fn portal_booking(room_type: &Value, revision: u32, status: &str, nights: i6
 async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     let server = TestServer::open().await;
     let (river, admin) = (server.hotel_id("river").await, server.admin().await);
-    let base = format!("/v1/properties/{river}");
+    let base = format!("/v1/hotels/{river}");
     let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].clone();
     let booking = |revision, nights| portal_booking(&room_type, revision, "confirmed", nights);
     let own = client(&server, "channel:write", &river).await;

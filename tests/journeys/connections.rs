@@ -111,7 +111,7 @@ async fn hostile_uploads_take_a_bounded_amount_of_memory() {
     let (json, form) = ("application/json", "multipart/form-data; boundary=x");
     let held = [
         open(&server, 20, &upload(&format!("/desk/{hotel}/photos"), form, 8 << 20)).await,
-        open(&server, 20, &upload(&format!("/v1/properties/{hotel}/photos"), json, 8 << 20)).await,
+        open(&server, 20, &upload(&format!("/v1/hotels/{hotel}/photos"), json, 8 << 20)).await,
         open(&server, 460, &upload("/v1/users", json, 1_000_000)).await,
     ];
     let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;

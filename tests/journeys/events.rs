@@ -75,11 +75,11 @@ async fn the_feed_has_what_happened_to_own_bookings_and_no_personal_data() {
     let seen = staff.get("/v1/events?types=availability.updated&limit=1").await.expect(200).json();
     let nights = &seen["items"][0]["data"]["object"]["nights"];
     assert_eq!((&nights[0]["date"], &nights[0]["rooms_left"]), (&held["check_in"], &json!(199)), "{seen}");
-    let property = staff.get(&format!("/v1/properties/{hotel}")).await.expect(200).json();
+    let property = staff.get(&format!("/v1/hotels/{hotel}")).await.expect(200).json();
     let room_type = text(&property["room_types"][0]["id"]).to_owned();
     let (from, plan) = (text(&held["check_in"]), &property["room_types"][0]["rate_plans"][0]["id"]);
     let change = json!({"from": from, "to": from, "prices": [{"rate_plan_id": plan, "amount": 12345}]});
-    staff.put(&format!("/v1/properties/{hotel}/room-types/{room_type}/calendar"), &change).await.expect(204);
+    staff.put(&format!("/v1/hotels/{hotel}/room-types/{room_type}/calendar"), &change).await.expect(204);
     eventually("the event of a price", || async {
         let seen = staff.get("/v1/events?types=rates.updated").await.expect(200).json();
         let night = &seen["items"][0]["data"]["object"]["nights"][0];

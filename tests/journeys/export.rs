@@ -27,7 +27,7 @@ async fn importing_an_export_gives_the_same_hotel() {
     let server = TestServer::open().await;
     let (river, admin, booker) =
         (server.hotel_id("river").await, server.admin().await, server.booker().await);
-    let base = format!("/v1/properties/{river}");
+    let base = format!("/v1/hotels/{river}");
     let breakfast = json!({"name": "Breakfast", "amount": 4_000, "per": "night"});
     let property = admin
         .patch(&base, &json!({"vat_id": "PL5260250274", "extras": [breakfast]}))
@@ -168,7 +168,7 @@ async fn importing_an_export_gives_the_same_hotel() {
 #[tokio::test]
 async fn a_portal_s_long_stay_is_recorded_in_parts_that_follow_its_revisions() {
     let server = TestServer::open().await;
-    let (base, admin) = (format!("/v1/properties/{}", server.hotel_id("river").await), server.admin().await);
+    let (base, admin) = (format!("/v1/hotels/{}", server.hotel_id("river").await), server.admin().await);
     let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].take();
     for (revision, nights) in [(1, 92), (2, 3), (3, 130)] {
         let total = json!({"amount": nights * 10_000, "currency": "PLN"});

@@ -114,7 +114,7 @@ async fn a_feed_s_history_keeps_occupied_nights_closed_and_reopens_the_others() 
     flat["time_zone"] = json!(name);
     let server = TestServer::plan().hotels(vec![flat]).open().await;
     let (admin, id) = (server.admin().await, server.hotel_id("flat").await);
-    let (hotel, portal) = (format!("/v1/properties/{id}"), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let (hotel, portal) = (format!("/v1/hotels/{id}"), TcpListener::bind("127.0.0.1:0").await.unwrap());
     let room = json!({"number": "1", "room_type_id": admin.get(&hotel).await.expect(200).json()["room_types"][0]["id"]});
     let room = admin.post(&format!("{hotel}/rooms"), &room).await.expect(201).json();
     let feed = json!({"room_id": room["id"], "channel": "Portal", "url": format!("http://{}/", portal.local_addr().unwrap())});

@@ -52,7 +52,7 @@ async fn a_rehearsal_ends_after_a_preview_and_the_hotel_goes_on_without_a_bank()
         "{receipt:?}"
     );
     let report = admin
-        .get(&format!("/v1/properties/{attic}/reports/summary?from={}&to={}", day(-1), day(5)))
+        .get(&format!("/v1/hotels/{attic}/reports/summary?from={}&to={}", day(-1), day(5)))
         .await
         .expect(200)
         .json();

@@ -16,7 +16,7 @@ async fn a_guest_finds_books_pays_and_cancels() {
     let cities = partner.get("/v1/cities?q=Cracovi&limit=5").await.expect(200).json();
     let city = &cities["items"][0];
     assert_eq!((text(&city["country"]), city["hotel_count"].as_u64()), ("PL", Some(2)), "{city}");
-    let query = format!("/v1/hotels?city={}&sort=price&{}", text(&city["id"]), stay.query());
+    let query = format!("/v1/search/hotels?city={}&sort=price&{}", text(&city["id"]), stay.query());
     let hotels = partner.get(&query).await.expect(200).json();
     assert!(hotels["as_of"].is_string(), "{hotels}");
     let found =

@@ -81,7 +81,7 @@ async fn lists_are_conditional_and_filter_by_time_and_their_cursors_belong_to_on
     for (caller, path) in [
         (&partner, "/v1/reservations"),
         (&partner, "/v1/payments"),
-        (&admin, "/v1/properties"),
+        (&admin, "/v1/hotels"),
         (&admin, "/v1/clients"),
         (&admin, "/v1/templates"),
         (&admin, "/v1/findings"),

@@ -28,7 +28,7 @@ async fn a_guest_is_one_person_in_every_spelling() {
     );
     for text in ["nguyen anh", typed, ascii, phone] {
         let found =
-            admin.get(&format!("/v1/properties/{river}/guests?q={}", escaped(text))).await.expect(200).json();
+            admin.get(&format!("/v1/hotels/{river}/guests?q={}", escaped(text))).await.expect(200).json();
         assert_eq!(found["items"].as_array().unwrap().len(), 1, "{text}");
     }
     for booked in &bookings {

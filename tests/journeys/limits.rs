@@ -75,7 +75,7 @@ async fn today_and_the_search_leave_nobody_out_after_a_thousand_arrivals() {
     };
     let (first, second) = (guests(&first), guests(&second));
     assert!(!first.is_empty() && !second.is_empty() && first.is_disjoint(&second), "{first:?} {second:?}");
-    let search = format!("/v1/properties/{}/guests?limit=1&q=%40guest.example", inn.id);
+    let search = format!("/v1/hotels/{}/guests?limit=1&q=%40guest.example", inn.id);
     let first = inn.staff.get(&search).await.expect(200).json();
     let second =
         inn.staff.get(&format!("{search}&cursor={}", text(&first["next_cursor"]))).await.expect(200).json();

@@ -48,7 +48,7 @@ async fn pages_contain_every_item_once() {
     partner.get("/v1/reservations?limit=2&cursor=made-up").await.problem(400, "bad-cursor");
     // The same for search, in every sort order.
     for sort in ["price", "rating", "distance", "recommended"] {
-        let query = format!("/v1/hotels?city=Krak%C3%B3w&sort={sort}&limit=3&{}", stay.query());
+        let query = format!("/v1/search/hotels?city=Krak%C3%B3w&sort={sort}&limit=3&{}", stay.query());
         let (mut seen, mut path) = (Vec::new(), query.clone());
         loop {
             let page = partner.get(&path).await.expect(200).json();

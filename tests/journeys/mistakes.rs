@@ -100,7 +100,7 @@ impl Desk {
     }
 
     async fn a_company_owes_its_discounted_fee(&self) {
-        let companies = format!("/v1/properties/{}/companies", self.hotel);
+        let companies = format!("/v1/hotels/{}/companies", self.hotel);
         let new = json!({"name": "Wisła S.A.", "address": "Rynek 1", "city": "Kraków", "country": "PL", "pays": "all"});
         let company = self.staff.post(&companies, &new).await.expect(201).json();
         let booked = self.book().await;
@@ -125,11 +125,7 @@ impl Desk {
     async fn book(&self) -> Value {
         let offer = self.staff.offer(&self.hotel, &Stay::from_day(30, 2), "Flexible").await;
         let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment": "at_hotel"});
-        self.staff
-            .post(&format!("/v1/properties/{}/reservations", self.hotel), &booking)
-            .await
-            .expect(201)
-            .json()
+        self.staff.post(&format!("/v1/hotels/{}/reservations", self.hotel), &booking).await.expect(201).json()
     }
 
     async fn pay(&self, booked: &Value, method: &str, amount: i64) -> Value {

@@ -52,7 +52,7 @@ async fn other_clients_get_not_found() {
     let (id, secret) = server.new_client("hotel:manage reservations:read payments:read", &[&river]).await;
     let staff = server.sign_in(&id, &secret).await;
     staff.get(&format!("/v1/reservations/{reservation}")).await.expect(200);
-    assert_eq!(staff_elsewhere.get(&format!("/v1/properties/{river}")).await.status / 100, 4);
+    assert_eq!(staff_elsewhere.get(&format!("/v1/hotels/{river}")).await.status / 100, 4);
 }
 
 #[tokio::test]

@@ -234,7 +234,7 @@ async fn a_charge_that_fails_or_needs_approval_becomes_a_link_that_staff_sees() 
     inn.once(&broke, "/payment/request/reason", json!("charge_failed")).await;
     let mail = inn.server.mail("ann@guest.example", "Payment due").await;
     assert!(mail.link(&format!("{}/b", inn.server.url)).is_some(), "{}", mail.text);
-    let list = format!("/v1/properties/{}/payment-requests", inn.id);
+    let list = format!("/v1/hotels/{}/payment-requests", inn.id);
     let listed = async || inn.staff.get(&list).await.expect(200).json()["items"].as_array().unwrap().len();
     assert_eq!(listed().await, 2);
 
@@ -323,7 +323,7 @@ async fn a_paid_room_is_no_way_around_the_limit_of_unpaid_ones() {
 /// The same hotel with a rate that is paid at once, for 90.00.
 async fn with_prepaid_rate() -> Inn {
     let inn = Inn::open().await;
-    let property = format!("/v1/properties/{}", inn.id);
+    let property = format!("/v1/hotels/{}", inn.id);
     let prepaid = json!({"name": "Prepaid", "amount": 9_000, "cancellation": {"penalty_percent": 100}});
     let room = json!({"name": "Twin", "sleeps": 2, "rooms": 2, "rate_plans": [prepaid]});
     inn.staff.post(&format!("{property}/room-types"), &room).await.expect(201);

@@ -9,7 +9,7 @@ use crate::journeys::text;
 async fn entries_are_added_changed_listed_and_removed() {
     let server = TestServer::open().await;
     let (river, admin) = (server.hotel_id("river").await, server.admin().await);
-    let base = format!("/v1/properties/{river}");
+    let base = format!("/v1/hotels/{river}");
     let room_types = admin.get(&format!("{base}/room-types")).await.expect(200).json();
     let plans = format!("room-types/{}/rate-plans", text(&room_types["items"][0]["id"]));
     for (list, new, unique) in [
@@ -52,7 +52,7 @@ async fn entries_are_added_changed_listed_and_removed() {
 async fn simultaneous_additions_are_all_kept() {
     let server = TestServer::open().await;
     let admin = server.admin().await;
-    let list = format!("/v1/properties/{}/promotion-codes", server.hotel_id("river").await);
+    let list = format!("/v1/hotels/{}/promotion-codes", server.hotel_id("river").await);
     let codes: Vec<_> = (0..10).map(|number| format!("CODE{number}")).collect();
     let add = |code: &String| admin.post(&list, &json!({"code": code, "percent": 5})).key(code);
     // The second round has the retries.

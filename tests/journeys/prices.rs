@@ -23,8 +23,11 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
     server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     let (id, stay) = (server.hotel_id("dinar").await, Stay::from_day(40, 1));
-    let found =
-        partner.get(&format!("/v1/hotels?city=Kuwait%20City&{}", stay.query())).await.expect(200).json();
+    let found = partner
+        .get(&format!("/v1/search/hotels?city=Kuwait%20City&{}", stay.query()))
+        .await
+        .expect(200)
+        .json();
     let offers = partner.offers(&id, &stay).await;
     let offer = offers.iter().find(|offer| offer["rate_plan_name"] == "Flexible").unwrap();
     let total = json!({"amount": 94_760, "currency": "KWD"});
@@ -86,7 +89,8 @@ async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
     let taxes =
         [tax("VAT", 7.0, 10_000, 700), tax("VAT", 19.0, 2_000, 380), tax("City tax", 7.5, 10_000, 750)];
     assert_eq!((&offer["taxes"], &offer["total"]["amount"]), (&json!(taxes), &json!(13_830)));
-    let found = partner.get(&format!("/v1/hotels?city={}&{}", text(&berlin["city"]), stay.query())).await;
+    let found =
+        partner.get(&format!("/v1/search/hotels?city={}&{}", text(&berlin["city"]), stay.query())).await;
     assert_eq!(found.expect(200).json()["items"][0]["total"], offer["total"]);
 
     let held = partner.hold(text(&offer["offer"]), "vat@guest.example").await;

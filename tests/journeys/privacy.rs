@@ -83,8 +83,7 @@ async fn write_at_the_desk(admin: &Caller, hotel: &str, stay: &Value) -> String 
     let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 8, "reference": "Quaxley-1"});
     admin.post(&path(stay, "/folio/lines"), &line).await.expect(201);
     admin.settled(admin.pay(stay, "cash").await).await;
-    let (guests, note) =
-        (format!("/v1/properties/{hotel}/guests"), json!({"text": "Quaxley likes the garden"}));
+    let (guests, note) = (format!("/v1/hotels/{hotel}/guests"), json!({"text": "Quaxley likes the garden"}));
     let record = admin.reservation(stay).await["guest_id"].clone();
     admin.post(&format!("{guests}/{}/notes", text(&record)), &note).await.expect(201);
     let walk_in = admin.post(&guests, &json!({"name": "Yolanda Quaxley"})).await.expect(201).json();
@@ -170,7 +169,7 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
     let (admin, partner) = (server.admin().await, server.booker().await);
     let (river, attic) = (server.hotel_id("river").await, server.hotel_id("attic").await);
     register(&server).await;
-    admin.patch(&format!("/v1/properties/{river}"), &json!({"vat_id": "PL5260250274"})).await.expect(200);
+    admin.patch(&format!("/v1/hotels/{river}"), &json!({"vat_id": "PL5260250274"})).await.expect(200);
     let invoice = json!({"invoice_address": {"name": "Acme", "address": "Am Markt 1, Lübeck"}});
     let ((invoiced, payment), (elsewhere, _)) =
         (book(&partner, &river, 2, invoice).await, book(&partner, &attic, 20, json!({})).await);
@@ -304,8 +303,7 @@ async fn a_guest_to_whom_the_hotel_owes_cash_is_not_erased() {
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
     let offer = admin.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
     let booking = json!({"offer": offer, "guest": {"name": NAME, "email": EMAIL}, "payment": "at_hotel"});
-    let booked =
-        admin.post(&format!("/v1/properties/{river}/reservations"), &booking).await.expect(201).json();
+    let booked = admin.post(&format!("/v1/hotels/{river}/reservations"), &booking).await.expect(201).json();
     assert_eq!(admin.settled(admin.pay(&booked, "cash").await).await["status"], "succeeded");
     admin.post(&path(&booked, "/cancel"), &json!({})).await.expect(200);
     let refused =

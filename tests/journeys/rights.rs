@@ -16,7 +16,7 @@ async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations()
         json!({"url": receiver.url, "email": "ops@partner.example", "event_types": ["reservation.created"]});
     client.post("/v1/webhook-endpoints", &body).await.expect(201);
     let invitation = json!({"email": "friend@partner.example", "role": "manager"});
-    let invited = client.post(&format!("/v1/properties/{lost}/invitations"), &invitation).await;
+    let invited = client.post(&format!("/v1/hotels/{lost}/invitations"), &invitation).await;
     assert!(invited.status < 300, "{}", invited.text());
 
     admin.patch(&format!("/v1/clients/{id}"), &json!({"hotels": [kept]})).await.expect(200);
@@ -28,9 +28,9 @@ async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations()
     }
     let first = eventually("a delivery", || async { receiver.received().into_iter().next() }).await;
     assert!(first.json().to_string().contains(&kept), "{}", first.json());
-    let staff = admin.get(&format!("/v1/properties/{lost}/staff")).await.expect(200).text();
+    let staff = admin.get(&format!("/v1/hotels/{lost}/staff")).await.expect(200).text();
     assert!(!staff.contains("friend@"), "{staff}");
-    let property = format!("/v1/properties/{kept}");
+    let property = format!("/v1/hotels/{kept}");
     eventually("the revocation", || async { (client.get(&property).await.status == 401).then_some(()) })
         .await;
     server.sign_in(&id, &secret).await.get(&property).await.expect(200);
@@ -144,7 +144,7 @@ async fn an_omitted_role_grants_nothing() {
         .post("/v1/users/verify-email", &json!({"token": link.split_once("token=").unwrap().1}))
         .await
         .expect(204);
-    let invitations = format!("/v1/properties/{river}/invitations");
+    let invitations = format!("/v1/hotels/{river}/invitations");
     admin.post(&invitations, &json!({"email": email})).await.complains_of(400, "invalid-request", "/role");
     let (new, everywhere) = (
         json!({"email": email, "hotels": [river]}),
@@ -156,7 +156,7 @@ async fn an_omitted_role_grants_nothing() {
     assert_eq!(server.operate(&["user", "grant", email, "--hotel", &river]).code, Some(2));
     server.operate(&["user", "grant", email, "--hotel", &river, "--role", "receptionist"]).done();
     admin.put("/v1/users/roles", &new).await.expect(200);
-    let staff = admin.get(&format!("/v1/properties/{river}/staff")).await.expect(200).json();
+    let staff = admin.get(&format!("/v1/hotels/{river}/staff")).await.expect(200).json();
     assert_eq!(staff["members"][0]["role"], "receptionist");
 }
 

@@ -62,7 +62,7 @@ async fn the_security_log_shows_who_did_what_with_ids_only() {
     let (staff, booker) = (server.sign_in(&client, &secret).await, server.booker().await);
     staff.get("/v1/security-log").await.problem(403, "insufficient-scope");
     let invitation = json!({"email": "grace@guest.example", "role": "receptionist"});
-    staff.post(&format!("/v1/properties/{river}/invitations"), &invitation).await.expect(201);
+    staff.post(&format!("/v1/hotels/{river}/invitations"), &invitation).await.expect(201);
     let held = booker.hold(&booker.offer(&river, &Stay::from_day(40, 1), "Flexible").await, &ada.email).await;
     let payment = booker.settled(booker.pay(&held, "pm_card_visa").await).await;
     let refunds = format!("/v1/payments/{}/refunds", text(&payment["id"]));

@@ -115,8 +115,8 @@ async fn exports_the_inbox_and_tests_of_settings_need_a_recent_sign_in_and_are_l
     for day in [30, 40] {
         privacy::book(&partner, &river, day, json!({})).await;
     }
-    let export = |part: &str| format!("/v1/properties/{river}/export/{part}");
-    let books = format!("/v1/properties/{river}/books.zip?from={0}&to={0}", test_support::day(0));
+    let export = |part: &str| format!("/v1/hotels/{river}/export/{part}");
+    let books = format!("/v1/hotels/{river}/books.zip?from={0}&to={0}", test_support::day(0));
     let paths = [export("reservations?limit=1"), export("invoices"), export("hotel.jsonl"), books];
     let (client, issued) = person.signed_in_to_app(&server, "books:read exports:read").await;
     let recent = server.anyone().with_token(text(&issued["access_token"]));

@@ -16,7 +16,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     inn.server.wait_until_outboxes_empty().await;
     let (partner, stay) = (&inn.partner, Stay { guests: 3, rooms: 2, ..Stay::from_day(30, 2) });
     let found =
-        partner.get(&format!("/v1/hotels?city=Krak%C3%B3w&{}", stay.query())).await.expect(200).json();
+        partner.get(&format!("/v1/search/hotels?city=Krak%C3%B3w&{}", stay.query())).await.expect(200).json();
     let (found, offer) = (&found["items"][0], partner.offers(&inn.id, &stay).await.pop().unwrap());
     assert_eq!(json!([found["total"]["amount"], offer["total"]["amount"]]), json!([32_000, 32_000]));
     assert_eq!(

@@ -11,9 +11,9 @@ async fn staff_set_rates_and_inventory_and_list_arrivals() {
     let river = server.hotel_id("river").await;
     let (id, secret) = server.new_client("hotel:manage reservations:read", &[&river]).await;
     let (staff, partner) = (server.sign_in(&id, &secret).await, server.booker().await);
-    let property = staff.get(&format!("/v1/properties/{river}")).await.expect(200).json();
+    let property = staff.get(&format!("/v1/hotels/{river}")).await.expect(200).json();
     let room_type = property["room_types"][0].clone();
-    let calendar = format!("/v1/properties/{river}/room-types/{}/calendar", text(&room_type["id"]));
+    let calendar = format!("/v1/hotels/{river}/room-types/{}/calendar", text(&room_type["id"]));
     let flexible =
         room_type["rate_plans"].as_array().unwrap().iter().find(|plan| plan["name"] == "Flexible").unwrap();
 
@@ -39,7 +39,7 @@ async fn staff_set_rates_and_inventory_and_list_arrivals() {
     partner.post("/v1/reservations", &body).await.problem(409, "stop-sell");
 
     // The arrivals list contains a reservation once it is confirmed.
-    let arrivals = format!("/v1/properties/{river}/arrivals?date={}", day(80));
+    let arrivals = format!("/v1/hotels/{river}/arrivals?date={}", day(80));
     assert_eq!(staff.get(&arrivals).await.expect(200).json()["items"], json!([]));
     partner.pay(&held, "pm_card_visa").await;
     partner.once(&held, "confirmed").await;
@@ -74,7 +74,7 @@ async fn an_import_can_be_repeated_and_reports_invalid_lines() {
     assert!(done.contains("0 created, 1 updated, 1 unchanged"), "{done}");
     // The API takes an array, too.
     let items = json!([good, { "reference": "four" }, test_support::hotel("five", "Five", 1)]);
-    let results = server.admin().await.post("/v1/properties/import", &items).await.expect(200).json();
+    let results = server.admin().await.post("/v1/hotels/import", &items).await.expect(200).json();
     assert_eq!((&results["unchanged"], &results["created"]), (&json!(1), &json!(1)), "{results}");
     assert_eq!((&results["failed"], &results["items"][1]["line"]), (&json!(1), &json!(2)), "{results}");
     // Fewer rooms than are held: the error names the night.
@@ -95,7 +95,7 @@ async fn an_import_can_be_repeated_and_reports_invalid_lines() {
 async fn reservations_are_imported_once_and_reported() {
     let server = TestServer::open().await;
     let (river, admin) = (server.hotel_id("river").await, server.admin().await);
-    let property = admin.get(&format!("/v1/properties/{river}")).await.expect(200).json();
+    let property = admin.get(&format!("/v1/hotels/{river}")).await.expect(200).json();
     let room_type = text(&property["room_types"][0]["name"]);
     let file = server.path().join("old.csv");
     let import = |total: &str| {
@@ -137,7 +137,7 @@ async fn reservations_are_imported_once_and_reported() {
     assert_eq!(printed["unread_columns"], serde_json::json!(["Pax"]));
     assert_eq!(printed["warnings"].as_array().unwrap().len(), 2);
     assert_eq!(server.operate(&command).done().trim(), "1 created, 0 unchanged");
-    let report = format!("/v1/properties/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
+    let report = format!("/v1/hotels/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
     assert_eq!(admin.get(&report).await.expect(200).json()["items"][1]["rooms_sold"], 2);
     let table = admin.get(&report).header("accept", "text/csv").await.expect(200).text();
     assert!(table.starts_with("date,rooms_available,rooms_sold,room_revenue,"), "{table}");

@@ -53,7 +53,7 @@ fn only(replica: &Replica, members: &str) -> BTreeMap<String, Vec<Value>> {
 async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_the_lists() {
     let server = TestServer::open().await;
     let (river, partner) = (server.hotel_id("river").await, server.booker().await);
-    let (base, admin) = (format!("/v1/properties/{river}"), server.admin().await);
+    let (base, admin) = (format!("/v1/hotels/{river}"), server.admin().await);
     let property = admin.patch(&base, &json!({"vat_id": "PL5260250274"})).await.expect(200).json();
     let room_type = &property["room_types"][0]["id"];
     let staff = client(&server, "hotel:manage payments:write", &river).await;

@@ -97,7 +97,7 @@ async fn a_stay_of_weeks_is_tested_in_seconds() {
 }
 
 #[tokio::test]
-async fn clocks_belong_to_the_staff_of_their_properties() {
+async fn clocks_belong_to_the_staff_of_their_hotels() {
     let hotels = (0..3).map(|n| hotel(&format!("h{n}"), &format!("Hotel {n}"), 5)).collect();
     let server = TestServer::plan().hotels(hotels).open().await;
     let admin = server.admin().await;

@@ -110,7 +110,7 @@ async fn a_stay_that_is_over_cannot_be_cancelled() {
         caller.post(&cancel, &json!({})).await.problem(409, "cancellation-closed");
     }
     let today = test_support::day(9);
-    let overdue = format!("/v1/properties/{river}/overdue-arrivals?date={today}");
+    let overdue = format!("/v1/hotels/{river}/overdue-arrivals?date={today}");
     assert_eq!(staff.get(&overdue).await.expect(200).json()["items"][0]["reservation_id"], held["id"]);
     staff.post(&format!("{reservation}/check-out"), &json!({})).await.expect(200);
     assert_eq!(staff.get(&overdue).await.expect(200).json()["items"], json!([]));

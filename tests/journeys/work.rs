@@ -32,7 +32,7 @@ async fn a_caller_that_causes_too_much_work_is_refused_and_no_other() {
     let from =
         |request: RequestBuilder, host: u8| request.header("x-forwarded-for", &format!("192.0.2.{host}"));
     let search =
-        format!("/v1/hotels?city=Lisbon&check_in={}&check_out={}&guests=10&rooms=4", day(10), day(70));
+        format!("/v1/search/hotels?city=Lisbon&check_in={}&check_out={}&guests=10&rooms=4", day(10), day(70));
 
     refusal(|| from(anyone.get(&search), 1)).await.problem(429, "rate-limited");
     from(anyone.get(&search), 2).await.expect(200);

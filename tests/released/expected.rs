@@ -26,8 +26,8 @@ impl Expected {
     /// Reads the documents and the closed days of all hotels.
     pub(super) async fn read(admin: &Caller, hotel: String) -> Self {
         let mut paths = Vec::new();
-        for property in items(admin, "/v1/properties?limit=100").await {
-            let base = format!("/v1/properties/{}", text(&property["id"]));
+        for property in items(admin, "/v1/hotels?limit=100").await {
+            let base = format!("/v1/hotels/{}", text(&property["id"]));
             paths.extend(invoices(admin, &base).await);
             paths.extend(closed_days(admin, &base).await);
         }

@@ -14,14 +14,7 @@ use crate::released::{Expected, text};
 
 /// Steps of `tests/conformance/arrangements.toml`, or the examples of operations. Each line has a hotel and a guest of its own.
 const LASTING_STEPS: [&[&str]; 6] = [
-    &[
-        "createWebhookEndpoint",
-        "createPropertyPhoto",
-        "setCalendar",
-        "closed",
-        "unmapped_booking",
-        "putTemplate",
-    ],
+    &["createWebhookEndpoint", "createPhoto", "setCalendar", "closed", "unmapped_booking", "putTemplate"],
     &[
         "publishReview",
         "answerReview",
@@ -152,7 +145,7 @@ impl Past {
 
     /// Somebody changes a price by hand, and the comparison finds the difference.
     async fn edit_at_beds24(&self, admin: &Caller, hotel: &str) {
-        let path = format!("/v1/properties/{hotel}/channel-connection");
+        let path = format!("/v1/hotels/{hotel}/channel-connection");
         let connection = admin.get(&path).await.expect(200).json();
         let room: u64 = text(&connection["mapping"]["rooms"][0]["external_id"]).parse().unwrap();
         let night = test_support::day(100);

@@ -61,8 +61,8 @@ async fn add_passkey(server: &TestServer, cookie: &mut String) {
 async fn add_hotel_with_a_portal(server: &TestServer) {
     let admin = server.admin().await;
     let hotels = json!([test_support::hotel("early", "Early", 1)]);
-    let imported = admin.post("/v1/properties/import", &hotels).await.expect(200).json();
-    let base = format!("/v1/properties/{}", text(&imported["items"][0]["hotel_id"]));
+    let imported = admin.post("/v1/hotels/import", &hotels).await.expect(200).json();
+    let base = format!("/v1/hotels/{}", text(&imported["items"][0]["hotel_id"]));
     let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].take();
     let [check_in, check_out] = [20, 21].map(test_support::day);
     let total = json!({"amount": 10_000, "currency": "PLN"});
@@ -81,7 +81,7 @@ pub async fn lose_a_hotel(past: &Past, server: &mut TestServer, site: &Site, tar
     let mut scene = past.scene(site).await;
     // In the scene's first hotel. The past begins with the second.
     scene.run("checkOut").await.unwrap();
-    let (base, payment) = (format!("/v1/properties/{}", scene.values["htl"]), &scene.values["pay"]);
+    let (base, payment) = (format!("/v1/hotels/{}", scene.values["htl"]), &scene.values["pay"]);
     let admin = server.admin().await;
     let hotel = admin.get(&format!("{base}/export/hotel.jsonl")).await.expect(200).json();
     let mut books = items(&admin, &format!("{base}/export/records?limit=100")).await;
@@ -104,7 +104,7 @@ pub async fn lose_a_hotel(past: &Past, server: &mut TestServer, site: &Site, tar
         (admin.get(&format!("/v1/findings/{payment}")).await.status == 200).then_some(())
     })
     .await;
-    let imported = admin.post("/v1/properties/import", &json!([hotel])).await.expect(200).json();
-    let records = format!("/v1/properties/{}/export/records", text(&imported["items"][0]["hotel_id"]));
+    let imported = admin.post("/v1/hotels/import", &json!([hotel])).await.expect(200).json();
+    let records = format!("/v1/hotels/{}/export/records", text(&imported["items"][0]["hotel_id"]));
     admin.post(&records, &json!({"items": books})).await.expect(200);
 }

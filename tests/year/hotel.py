@@ -6,7 +6,7 @@ from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from auberge.models import Money, PropertyCreate
+from auberge.models import Money, HotelCreate
 
 import vat
 from rows import DAY, GUESTS_MAX
@@ -111,8 +111,8 @@ def euros(cents: int) -> Money:
     return Money(amount=cents, currency="EUR")
 
 
-def settings(rooms: Mapping[str, int]) -> PropertyCreate:
-    return PropertyCreate.model_validate(
+def settings(rooms: Mapping[str, int]) -> HotelCreate:
+    return HotelCreate.model_validate(
         {
             "reference": "year",
             "name": "Hotel do Ano",

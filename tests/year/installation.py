@@ -79,7 +79,7 @@ class Installation:
         self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
         self.parking_id = created.extras[0].id
         till = {"articles": list(hotel.ARTICLES.values()), "payment_methods": hotel.PAYMENT_METHODS}
-        articles = self.settings.insist("PATCH", f"/v1/properties/{self.id}", till).json()["articles"]
+        articles = self.settings.insist("PATCH", f"/v1/hotels/{self.id}", till).json()["articles"]
         self.articles: dict[str, str] = {kind: one["id"] for kind, one in zip(hotel.ARTICLES, articles, strict=True)}
         doors = [
             RoomCreate(number=f"{code}{number + 1}", room_type_id=self.room_types[code].id)

@@ -75,7 +75,7 @@ def send_rooming_lists(site: Installation, entries: list[Entry]) -> None:
 
 
 def change_vat(site: Installation, new_from: date) -> None:
-    site.settings.insist("PATCH", f"/v1/properties/{site.id}", {"taxes": hotel.taxes(new_from)})
+    site.settings.insist("PATCH", f"/v1/hotels/{site.id}", {"taxes": hotel.taxes(new_from)})
     wait_for("the bookings to be re-taxed", lambda: not site.settings.get("tax-change").json()["remaining_count"])
 
 

@@ -44,7 +44,7 @@ class PlainClient:
         self, method: str, path: str, params: dict[str, str] | None, body: object, key: str | None = None
     ) -> httpx.Response:
         """A path without a leading slash is below the hotel's."""
-        path = path if path.startswith("/") else f"/v1/properties/{self._hotel_id}/{path}"
+        path = path if path.startswith("/") else f"/v1/hotels/{self._hotel_id}/{path}"
         once = {"Idempotency-Key": key} if key else {}
         response = self._http.request(method, path, params=params, json=body, headers=self._headers | once)
         if response.status_code == 401:

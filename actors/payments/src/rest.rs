@@ -192,8 +192,8 @@ impl Api {
     /// A confirmed reservation can have any number of payments, each by card up to the amount that is due.
     ///
     /// Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
-    /// id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
-    /// is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
+    /// id of one of the hotel's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+    /// is credit. Cash that settles the balance to the hotel's `cash_step_amount` has its difference written off.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,

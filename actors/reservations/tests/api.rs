@@ -21,7 +21,7 @@ fn line() -> Value {
 async fn opened(sandbox: bool) -> TestApi {
     let api = test_api(sandbox);
     let imported =
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line().to_string()), &[]).await;
+        api.send(&administrator(), "POST", "/v1/hotels/import", Some(line().to_string()), &[]).await;
     assert_eq!((imported.status, &imported.json["created"]), (200, &json!(1)), "{}", imported.text);
     api
 }
@@ -234,7 +234,7 @@ async fn refusals_are_returned_as_problems() {
             "not-found",
         ),
         (&ann, "GET", "/v1/reservations/rsv_1".into(), Value::Null, 404, "not-found"),
-        (&ann, "GET", format!("/v1/properties/{}", hotel()), Value::Null, 403, "forbidden"),
+        (&ann, "GET", format!("/v1/hotels/{}", hotel()), Value::Null, 403, "forbidden"),
         (
             &ann,
             "GET",
@@ -424,7 +424,7 @@ async fn the_hotel_cancels_with_a_fee_of_its_own_and_guests_only_until_the_check
     );
     assert_eq!(late.json["cancellable_until"], "2026-12-24T22:59:59.999Z");
     assert!(late.json["detail"].as_str().unwrap().contains("contact the hotel"), "{}", late.text);
-    let overdue = format!("/v1/properties/{}/overdue-arrivals?date=2026-12-25", hotel());
+    let overdue = format!("/v1/hotels/{}/overdue-arrivals?date=2026-12-25", hotel());
     assert_eq!(api.get(&clerk, &overdue).await.json["items"].as_array().map(Vec::len), Some(2));
     let cancelled = api.post(&clerk, &path(&ids[0]), euros(1_000)).await;
     assert_eq!(
@@ -456,7 +456,7 @@ async fn staff_imports_and_changes_hotels() {
     broken["reference"] = json!("broken");
     broken["room_types"][0]["sleeps"] = json!(0);
     let lines = format!("{}\n\n{}\nnonsense\n{}\n{}", line(), other, broken, other);
-    let imported = api.send(&admin, "POST", "/v1/properties/import", Some(lines), &[]).await;
+    let imported = api.send(&admin, "POST", "/v1/hotels/import", Some(lines), &[]).await;
     let results: Vec<_> = imported.json["items"]
         .as_array()
         .unwrap()
@@ -466,9 +466,9 @@ async fn staff_imports_and_changes_hotels() {
     assert_eq!(results, [(1, "unchanged"), (3, "created"), (4, "failed"), (5, "failed"), (6, "failed")]);
     assert_eq!(imported.json["items"][3]["problem"]["errors"][0]["pointer"], "/room_types/0/sleeps");
     let clerk = staff(hotel());
-    let foreign = api.send(&clerk, "POST", "/v1/properties/import", Some(other.to_string()), &[]).await;
+    let foreign = api.send(&clerk, "POST", "/v1/hotels/import", Some(other.to_string()), &[]).await;
     assert_eq!(foreign.json["items"][0]["problem"]["status"], 403);
-    let path = format!("/v1/properties/{}", hotel());
+    let path = format!("/v1/hotels/{}", hotel());
     let read = api.get(&clerk, &path).await;
     assert_eq!((read.status, &read.json["name"]), (200, &json!("Grand Hotel")));
     let etag = read.etag.unwrap();
@@ -504,9 +504,9 @@ async fn staff_imports_and_changes_hotels() {
         (prices(0), prices(1), &nights.json["items"][0]["rooms"]),
         (json!(15000), json!(10000), &json!(9))
     );
-    let listed = api.get(&admin, "/v1/properties?limit=1").await;
+    let listed = api.get(&admin, "/v1/hotels?limit=1").await;
     let next = listed.json["next_cursor"].as_str().unwrap();
-    let rest = api.get(&admin, &format!("/v1/properties?limit=1&cursor={next}")).await;
+    let rest = api.get(&admin, &format!("/v1/hotels?limit=1&cursor={next}")).await;
     assert_eq!((rest.json["items"].as_array().unwrap().len(), &rest.json["next_cursor"]), (1, &Value::Null));
     assert_eq!(api.get(&clerk, &format!("{path}/arrivals?date=2026-12-24")).await.json["items"], json!([]));
     assert_eq!(api.services.violations(), [] as [String; 0]);
@@ -516,7 +516,7 @@ async fn staff_imports_and_changes_hotels() {
 async fn room_types_keep_their_identity_over_patches_and_imports() {
     let api = opened(false).await;
     let clerk = staff(hotel());
-    let path = format!("/v1/properties/{}", hotel());
+    let path = format!("/v1/hotels/{}", hotel());
     let rooms = format!("{path}/room-types");
     let suite = json!({"reference": "suite", "name": "Suite", "sleeps": 4, "rooms": 1, "rate_plans": [
         {"reference": "flex", "name": "Flexible", "amount": 40000,
@@ -572,7 +572,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let mut deluxe = import["room_types"][0].clone();
     (deluxe["reference"], deluxe["name"]) = (json!("double"), json!("Deluxe"));
     import["room_types"] = json!([royal, deluxe]);
-    let imported = api.send(&clerk, "POST", "/v1/properties/import", Some(import.to_string()), &[]).await;
+    let imported = api.send(&clerk, "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
     assert_eq!(imported.json["items"][0]["status"], "updated", "{}", imported.text);
     let read = api.get(&clerk, &path).await.json;
     let found: Vec<_> =
@@ -584,7 +584,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
         let mut import = line();
         import["room_types"][0]["name"] = json!(format!("Room {round}"));
         import["room_types"][0]["rate_plans"][0]["name"] = json!(format!("Rate {round}"));
-        let imported = api.send(&clerk, "POST", "/v1/properties/import", Some(import.to_string()), &[]).await;
+        let imported = api.send(&clerk, "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
         assert_eq!(imported.json["items"][0]["status"], "updated", "{}", imported.text);
     }
     let changed = api.send(&clerk, "PATCH", &path, Some(json!({"stars": 3}).to_string()), &[]).await;
@@ -598,13 +598,13 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     // The currency stays as long as there are prices in it.
     let mut import = line();
     import["currency"] = json!("USD");
-    let refused = api.send(&clerk, "POST", "/v1/properties/import", Some(import.to_string()), &[]).await;
+    let refused = api.send(&clerk, "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
     let problem = &refused.json["items"][0]["problem"];
     assert_eq!((&problem["type"], &problem["status"]), (&json!("/problems/currency-in-use"), &json!(409)));
     assert_eq!(problem["errors"][0]["pointer"], "/currency");
     let off = api.send(&clerk, "PATCH", &path, Some(json!({"active": false}).to_string()), &[]).await;
     assert_eq!(off.status, 200, "{}", off.text);
-    let imported = api.send(&clerk, "POST", "/v1/properties/import", Some(import.to_string()), &[]).await;
+    let imported = api.send(&clerk, "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
     assert_eq!(imported.json["items"][0]["status"], "updated", "{}", imported.text);
     assert_eq!(api.services.violations(), [] as [String; 0]);
 }
@@ -615,7 +615,7 @@ async fn a_stay_for_nothing_is_confirmed_with_mails_and_a_confirmation() {
     let mut import = line();
     import["room_types"][0]["rate_plans"][0]["amount"] = json!(0);
     let imported =
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(import.to_string()), &[]).await;
+        api.send(&administrator(), "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
     assert_eq!(imported.json["updated"], 1, "{}", imported.text);
     let booked = book(&api, &client("partner")).await;
     assert_eq!((booked.status, &booked.json["status"]), (201, &json!("confirmed")), "{}", booked.text);
@@ -670,7 +670,7 @@ fn the_openapi_document_describes_the_operations() {
         }
     }
     assert!(operations.contains(&"post /v1/reservations".to_owned()), "{operations:?}");
-    let import = &document["paths"]["/v1/properties/import"]["post"]["requestBody"]["content"];
+    let import = &document["paths"]["/v1/hotels/import"]["post"]["requestBody"]["content"];
     let items = &import["application/json"]["schema"]["items"];
-    assert_eq!(items["$ref"], "#/components/schemas/PropertyCreate", "{import}");
+    assert_eq!(items["$ref"], "#/components/schemas/HotelCreate", "{import}");
 }

@@ -273,8 +273,8 @@ async fn one_request_has_500_days_of_15_room_types_with_12_rates() {
     let room =
         |number| json!({"name": format!("Type {number}"), "sleeps": 2, "rooms": 9, "rate_plans": rate_plans});
     line["room_types"] = (0..15).map(room).collect();
-    api.send(&admin, "POST", "/v1/properties/import", Some(line.to_string()), &[]).await;
-    let (base, from) = (format!("/v1/properties/{}", hotel().id), today(&api).plus_days(5));
+    api.send(&admin, "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
+    let (base, from) = (format!("/v1/hotels/{}", hotel().id), today(&api).plus_days(5));
     let room = &of_line(&line).room_types[0];
     let (room, plan, date) = (room.id.to_string(), room.rate_plans[0].id.to_string(), from.to_string());
     let update =

@@ -314,7 +314,7 @@ fn a_rooming_list_is_booked_whole_or_not_at_all() {
 #[tokio::test]
 async fn a_rooming_list_names_its_wrong_lines_and_can_be_repeated() {
     let (api, clerk) = (crate::front_desk_api::opened().await, clerk());
-    let base = format!("/v1/properties/{}", hotel().id);
+    let base = format!("/v1/hotels/{}", hotel().id);
     let [from, to] = [10, 12].map(|days| crate::front_desk_api::today(&api).plus_days(days).to_string());
     let plan = api.get(&clerk, &base).await.json["room_types"][0]["rate_plans"][0]["id"].clone();
     let block = |count: u32| {

@@ -55,7 +55,7 @@ fn weekly(cancellation: &Value) -> Value {
 #[tokio::test]
 async fn offers_for_a_change_keep_the_rooms_and_guests_that_are_not_named() {
     let (api, partner) = (test_api(false), client("partner"));
-    api.post(&administrator(), "/v1/properties", line(json!([{}]))).await;
+    api.post(&administrator(), "/v1/hotels", line(json!([{}]))).await;
     let today = domain::Date(i32::try_from(api.services.now().seconds() / 86_400).unwrap());
     let first_offer = async |from: i32, query: &str| {
         let (from, to) = (today.plus_days(from), today.plus_days(from + 2));

@@ -276,11 +276,10 @@ async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
         "latitude": 48.1, "longitude": 11.6, "time_zone": "UTC", "stars": 4, "description": "By the river.", "amenities": [],
         "currency": "EUR", "taxes": [], "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
             {"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": [plan("Flexible", 10_000), plan("Corporate", 8_000)]}]});
-    let imported =
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line.to_string()), &[]).await;
+    let imported = api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
     assert_eq!(imported.json["created"], 1, "{}", imported.text);
     let new = json!({"name": "Nordwind AG", "kind": "agent", "address": "Kai 1", "postcode": "20457", "city": "Hamburg", "country": "DE"});
-    let made = api.post(&clerk, &format!("/v1/properties/{id}/companies"), new).await;
+    let made = api.post(&clerk, &format!("/v1/hotels/{id}/companies"), new).await;
     assert_eq!((made.status, &made.json["pays"]), (201, &json!("room")), "{}", made.text);
     let (company, path) = (made.json["id"].as_str().unwrap(), made.location.clone().unwrap());
 
@@ -290,7 +289,7 @@ async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
     for name in ["Ada Lovelace", "Mary Somerville"] {
         let new =
             json!({"offer": found["items"][0]["offer"], "guest": {"name": name}, "company_id": company});
-        let booked = api.post(&clerk, &format!("/v1/properties/{id}/reservations"), new).await;
+        let booked = api.post(&clerk, &format!("/v1/hotels/{id}/reservations"), new).await;
         assert_eq!(
             (&booked.json["status"], &booked.json["company_id"]),
             (&json!("confirmed"), &json!(company)),

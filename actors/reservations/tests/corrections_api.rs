@@ -100,7 +100,7 @@ async fn a_refund_in_the_dashboard_is_due_again_until_staff_explains_it() {
 #[tokio::test]
 async fn an_archive_of_another_version_names_the_server_to_upgrade() {
     let api = opened().await;
-    let path = format!("/v1/properties/{}/export/records", hotel().id);
+    let path = format!("/v1/hotels/{}/export/records", hotel().id);
     for (original, why) in [
         (format!("{}.AA==", ARCHIVE_VERSION + 1), "upgrade this server"),
         (format!("{}.AA==", ARCHIVE_VERSION - 1), "upgrade that server"),

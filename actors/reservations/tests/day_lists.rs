@@ -233,7 +233,7 @@ fn the_emergency_list_is_mailed_once_a_day_until_it_is_turned_off() {
 async fn emergency_lists_that_have_waited_for_days_become_one_mail() {
     let api = crate::services::test_api(false);
     let hotel = domain::Hotel { emergency_list_time: Some(TimeOfDay::hour(6)), ..hotel() };
-    let path = format!("/v1/properties/{}/emergency-list.pdf", hotel.id);
+    let path = format!("/v1/hotels/{}/emergency-list.pdf", hotel.id);
     let call = group::Call::bearer(api.services.token(&administrator()), std::time::Duration::from_secs(60));
     api.services
         .client()

@@ -183,7 +183,7 @@ fn charges_for_nights_that_are_over_stay() {
 #[tokio::test]
 async fn a_partner_books_extras_with_the_offer_or_with_the_reservation() {
     let (api, partner) = (test_api(false), client("partner"));
-    let created = api.post(&administrator(), "/v1/properties", with_extras()).await;
+    let created = api.post(&administrator(), "/v1/hotels", with_extras()).await;
     let parking = created.json["extras"][1]["id"].as_str().unwrap();
     let day = reservations::zone::today(&reservations::zone::named("UTC"), protocol::Timestamp::wall_clock())
         .plus_days(9);

@@ -20,8 +20,7 @@ pub async fn opened() -> TestApi {
         "amenities": ["wifi"], "currency": "EUR", "taxes": [], "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
             {"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": plans},
             {"name": "Family", "sleeps": 4, "rooms": 1, "rate_plans": plans}]});
-    let imported =
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line.to_string()), &[]).await;
+    let imported = api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
     assert_eq!((imported.status, &imported.json["created"]), (200, &json!(1)), "{}", imported.text);
     api
 }
@@ -49,11 +48,8 @@ async fn a_restriction_since_the_offer_is_a_conflict_with_alternatives() {
     let (api, partner) = (opened().await, client("partner"));
     let double = &offers(&api, 5, 2).await[0];
     let night = today(&api).plus_days(5);
-    let calendar = format!(
-        "/v1/properties/{}/room-types/{}/calendar",
-        hotel(),
-        double["room_type_id"].as_str().unwrap()
-    );
+    let calendar =
+        format!("/v1/hotels/{}/room-types/{}/calendar", hotel(), double["room_type_id"].as_str().unwrap());
     let set = async |field: &str, value: Value| {
         let body = json!({"from": night.to_string(), "to": night.to_string(), field: value});
         let changed = api.send(&staff(hotel()), "PUT", &calendar, Some(body.to_string()), &[]).await;
@@ -173,7 +169,7 @@ async fn a_simplified_invoice_is_mailed_and_has_no_xml() {
     {
         assert!(mail.contains(part), "{part}: {mail}");
     }
-    let listed = api.get(&clerk, &format!("/v1/properties/{}/invoices", hotel())).await;
+    let listed = api.get(&clerk, &format!("/v1/hotels/{}/invoices", hotel())).await;
     let invoice = &listed.json["items"][0];
     assert_eq!(
         (&invoice["simplified"], &invoice["has_xml"]),
@@ -190,7 +186,7 @@ async fn a_simplified_invoice_is_mailed_and_has_no_xml() {
 /// Adds a room for the doubles, and returns its path.
 async fn add_room(api: &TestApi, number: &str) -> String {
     let room = json!({"number": number, "room_type_id": offers(api, 5, 1).await[0]["room_type_id"]});
-    api.post(&staff(hotel()), &format!("/v1/properties/{}/rooms", hotel()), room).await.location.unwrap()
+    api.post(&staff(hotel()), &format!("/v1/hotels/{}/rooms", hotel()), room).await.location.unwrap()
 }
 
 #[tokio::test]
@@ -217,7 +213,7 @@ async fn a_retry_does_not_report_the_effects_of_its_first_attempt() {
     let (api, admin) = (opened().await, administrator());
     add_room(&api, "1").await;
     let check_in = format!("/v1/reservations/{}/check-in", paid(&api, 3).await);
-    let file = api.get(&admin, &format!("/v1/properties/{}/export/hotel.jsonl", hotel())).await;
+    let file = api.get(&admin, &format!("/v1/hotels/{}/export/hotel.jsonl", hotel())).await;
     let mut line = file.json;
     line["stars"] = json!(5);
     let send = async |path: &str, body: &Value| {
@@ -225,7 +221,7 @@ async fn a_retry_does_not_report_the_effects_of_its_first_attempt() {
     };
     for (path, body, member, expected) in [
         (check_in.as_str(), json!({}), "warnings", Value::Null),
-        ("/v1/properties/import", line.clone(), "updated", json!(1)),
+        ("/v1/hotels/import", line.clone(), "updated", json!(1)),
     ] {
         for attempt in 1..=2 {
             let answer = send(path, &body).await;
@@ -233,7 +229,7 @@ async fn a_retry_does_not_report_the_effects_of_its_first_attempt() {
         }
     }
     line["reference"] = json!("other");
-    assert_eq!(send("/v1/properties/import", &line).await.json["type"], "/problems/idempotency-key-reused");
+    assert_eq!(send("/v1/hotels/import", &line).await.json["type"], "/problems/idempotency-key-reused");
 }
 
 #[tokio::test]
@@ -254,7 +250,7 @@ async fn a_room_is_added_and_checks_in_alone() {
     assert_eq!(arrived.json["timeline"].as_array().unwrap().last().unwrap()["stay_id"], "2");
 
     let till = Principal { scopes: vec![contracts::scope::FOLIO_WRITE.to_owned()], ..clerk.clone() };
-    let found = api.get(&till, &format!("/v1/properties/{}/stays?status=in_house", hotel())).await;
+    let found = api.get(&till, &format!("/v1/hotels/{}/stays?status=in_house", hotel())).await;
     assert_eq!(
         found.json["items"],
         json!([{"id": "2", "reservation_id": id, "status": "in_house", "guest_name": "Byron"}])

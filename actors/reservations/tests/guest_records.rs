@@ -239,7 +239,7 @@ fn a_record_is_erased_with_its_last_reservation() {
 #[tokio::test]
 async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
     let (api, hotel) = (opened().await, HotelId::of_reference("grand"));
-    let (clerk, base) = (staff(hotel), format!("/v1/properties/{hotel}"));
+    let (clerk, base) = (staff(hotel), format!("/v1/hotels/{hotel}"));
     paid(&api, 2).await;
     let listed = api.get(&clerk, &format!("{base}/guests?q=love")).await;
     let id = listed.json["items"][0]["id"].clone();

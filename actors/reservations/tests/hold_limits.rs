@@ -45,7 +45,7 @@ fn an_address_holds_few_rooms_of_a_hotel_whatever_its_sessions_are() {
     let client_unpaid_holds_max = [("cli_listed".to_owned(), 500)].into();
     // The room nights would stop a network at the same number.
     let settings =
-        Settings { client_unpaid_holds_max, address_property_room_nights_max: 1_000, ..Settings::default() };
+        Settings { client_unpaid_holds_max, address_hotel_room_nights_max: 1_000, ..Settings::default() };
     let bench = open_large(settings);
     assert_eq!(
         take(&bench, &session(1), 11),
@@ -65,7 +65,7 @@ fn an_address_holds_few_rooms_of_a_hotel_whatever_its_sessions_are() {
 #[test]
 fn each_hotel_counts_by_itself_and_exempts_its_own_staff() {
     let bench =
-        open_large(Settings { unpaid_holds_max: 1, address_property_rooms_max: 1, ..Settings::default() });
+        open_large(Settings { unpaid_holds_max: 1, address_hotel_rooms_max: 1, ..Settings::default() });
     let other = hotel_in("other", "UTC");
     bench.call(&administrator(), ImportHotels { hotels: vec![other.clone()] }).unwrap();
     let elsewhere = offers_at(&bench, other.id, nights(DAY, 1), 1, 1).unwrap().remove(0).quote;

@@ -18,12 +18,11 @@ fn line() -> Value {
 }
 
 fn path() -> String {
-    format!("/v1/properties/{}", HotelId::of_reference("inn"))
+    format!("/v1/hotels/{}", HotelId::of_reference("inn"))
 }
 
 async fn import(api: &TestApi, line: &Value) -> Value {
-    let imported =
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line.to_string()), &[]).await;
+    let imported = api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
     assert_eq!(imported.status, 200, "{}", imported.text);
     imported.json["items"][0].clone()
 }
@@ -49,7 +48,7 @@ async fn an_import_changes_what_it_states() {
     assert_eq!(import(&api, &older).await["status"], "unchanged");
     older["vat_id"] = json!("");
     assert_eq!(import(&api, &older).await["status"], "updated");
-    let listed = api.get(&clerk, "/v1/properties").await;
+    let listed = api.get(&clerk, "/v1/hotels").await;
     let expected = json!(["16:30", "11:00", "+33 4 50 12 34 56", null]);
     assert_eq!(json!(info(&listed.json["items"][0])), expected, "{}", listed.text);
 
@@ -107,9 +106,9 @@ async fn a_position_stays_approximate_until_an_import_moves_it() {
 }
 
 #[tokio::test]
-async fn a_change_is_a_new_version_of_the_property() {
+async fn a_change_is_a_new_version_of_the_hotel() {
     let api = test_api(false);
-    let created = api.post(&administrator(), "/v1/properties", line()).await;
+    let created = api.post(&administrator(), "/v1/hotels", line()).await;
     assert_eq!((created.status, &created.json["phone"]), (201, &line()["phone"]), "{}", created.text);
     let clerk = staff(HotelId::of_reference("inn"));
     let read = api.get(&clerk, &path()).await;
@@ -141,7 +140,7 @@ async fn one_version_covers_the_whole_hotel() {
     let api = test_api(false);
     let mut new = line();
     new["tourist_taxes"] = json!([{"name": "City tax", "amount": 310, "due": "at_hotel"}]);
-    let created = api.post(&administrator(), "/v1/properties", new).await;
+    let created = api.post(&administrator(), "/v1/hotels", new).await;
     assert_eq!(created.etag.as_deref(), Some("\"1\""), "one command: {}", created.text);
     let (clerk, path) = (staff(HotelId::of_reference("inn")), path());
     let changes = [
@@ -165,7 +164,7 @@ async fn one_version_covers_the_whole_hotel() {
 #[tokio::test]
 async fn staff_states_the_meals_of_rate_plans() {
     let api = test_api(false);
-    let created = api.post(&administrator(), "/v1/properties", line()).await;
+    let created = api.post(&administrator(), "/v1/hotels", line()).await;
     assert_eq!(created.json["room_types"][0]["rate_plans"][0]["meal_plan"], "half_board", "{}", created.text);
     let clerk = staff(HotelId::of_reference("inn"));
     let plan = |name: &str, meals: Value| json!({"name": name, "amount": 9000, "cancellation": {"penalty_percent": 0}, "meal_plan": meals});
@@ -249,7 +248,7 @@ async fn mails_and_documents_state_the_times_and_the_phone_of_the_hotel() {
 #[tokio::test]
 async fn cash_starts_off_in_france_and_needs_an_acknowledgement() {
     let (api, admin) = (test_api(false), administrator());
-    assert_eq!(api.post(&admin, "/v1/properties", line()).await.json["cash_payments"], "off");
+    assert_eq!(api.post(&admin, "/v1/hotels", line()).await.json["cash_payments"], "off");
     let mut change = json!({"cash_payments": "on"});
     let refused = api.send(&admin, "PATCH", &path(), Some(change.to_string()), &[]).await;
     assert_eq!(refused.json["errors"][0]["pointer"], "/acknowledged_uncertified", "{}", refused.text);

@@ -132,7 +132,7 @@ async fn a_closed_night_is_entered_late_over_rest() {
     let path =
         format!("/v1/hotels/{id}/offers?check_in={night}&check_out={}&guests=2&rooms=1", night.plus_days(1));
     let room_type = api.get(&manager, &path).await.json["items"][0]["room_type_id"].clone();
-    let calendar = format!("/v1/properties/{id}/room-types/{}/calendar", room_type.as_str().unwrap());
+    let calendar = format!("/v1/hotels/{id}/room-types/{}/calendar", room_type.as_str().unwrap());
     let closing = json!({"from": night.to_string(), "to": night.to_string(), "stop_sell": true});
     let closed = api.send(&manager, "PUT", &calendar, Some(closing.to_string()), &[]).await;
     assert!(closed.status < 300, "{}", closed.text);
@@ -141,9 +141,9 @@ async fn a_closed_night_is_entered_late_over_rest() {
     let offer = api.get(&manager, &path).await.json["items"][0].clone();
     assert_eq!(offer["room_type_id"], room_type);
     let body = json!({"offer": offer["offer"], "guest": {"name": "Ada Lovelace"}, "payment": "at_hotel"});
-    let booked = api.post(&manager, &format!("/v1/properties/{id}/reservations"), body).await;
+    let booked = api.post(&manager, &format!("/v1/hotels/{id}/reservations"), body).await;
     assert_eq!((booked.status, &booked.json["status"]), (201, &json!("confirmed")), "{}", booked.text);
     let report =
-        api.get(&manager, &format!("/v1/properties/{id}/reports/performance?from={night}&to={night}")).await;
+        api.get(&manager, &format!("/v1/hotels/{id}/reports/performance?from={night}&to={night}")).await;
     assert_eq!(report.json["items"][0]["rooms_sold"], 1, "{}", report.text);
 }

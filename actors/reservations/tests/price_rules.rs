@@ -273,11 +273,10 @@ fn a_late_change_neither_loses_nor_earns_a_discount_on_booked_nights() {
 #[tokio::test]
 async fn an_import_keeps_the_rules_that_its_line_does_not_have() {
     let api = test_api(false);
-    let created = api.post(&administrator(), "/v1/properties", line(json!([by_party()]))).await;
+    let created = api.post(&administrator(), "/v1/hotels", line(json!([by_party()]))).await;
     let import = async |line: Value| {
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line.to_string()), &[]).await;
-        api.get(&administrator(), &format!("/v1/properties/{}", hotel().id)).await.json["room_types"][0]
-            .take()
+        api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
+        api.get(&administrator(), &format!("/v1/hotels/{}", hotel().id)).await.json["room_types"][0].take()
     };
     let mut older = line(json!([{}]));
     older["room_types"][0].as_object_mut().unwrap().remove("cots");
@@ -292,8 +291,8 @@ async fn an_import_keeps_the_rules_that_its_line_does_not_have() {
 #[tokio::test]
 async fn a_rule_that_cannot_work_is_refused_by_field_and_changes_nothing() {
     let api = test_api(false);
-    let created = api.post(&administrator(), "/v1/properties", line(json!([{}]))).await;
-    let path = format!("/v1/properties/{}", hotel().id);
+    let created = api.post(&administrator(), "/v1/hotels", line(json!([{}]))).await;
+    let path = format!("/v1/hotels/{}", hotel().id);
     let room = format!("{path}/room-types/{}", created.json["room_types"][0]["id"].as_str().unwrap());
     let from = |plan: u8, amount: i64| json!({"derived_from": {"rate_plan": format!("Plan {plan}"), "amount": amount}});
     let bands =
@@ -353,7 +352,7 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
     let mut sent = line(json!([base, {"derived_from": {"rate_plan": "bar", "percent": -10.5}}]));
     sent["promotions"] =
         json!([{"code": "WINTER", "amount": 500, "min_stay": 2, "book_until": "2027-01-31"}]);
-    let created = api.post(&administrator(), "/v1/properties", sent.clone()).await;
+    let created = api.post(&administrator(), "/v1/hotels", sent.clone()).await;
     let plans = &created.json["room_types"][0]["rate_plans"];
     for (name, value) in base.as_object().unwrap() {
         assert_eq!(&plans[0][name], value, "{}", created.text);
@@ -364,7 +363,7 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
     sent["room_types"][0]["name"] = json!("Twin");
     sent["room_types"][0]["reference"] = json!("twin");
     let room = format!(
-        "/v1/properties/{}/room-types/{}",
+        "/v1/hotels/{}/room-types/{}",
         hotel().id,
         created.json["room_types"][0]["id"].as_str().unwrap()
     );

@@ -80,10 +80,7 @@ fn only_those_who_set_prices_can_read_the_codes() {
 async fn guesses_are_slowed_and_a_known_code_does_not_reset_the_delay() {
     let (api, anybody) = (test_api(false), Principal::anonymous());
     let line = with_code(json!({"code": "KNOWN", "percent": 5})).to_string();
-    assert_eq!(
-        api.send(&administrator(), "POST", "/v1/properties/import", Some(line), &[]).await.status,
-        200
-    );
+    assert_eq!(api.send(&administrator(), "POST", "/v1/hotels/import", Some(line), &[]).await.status, 200);
     let status = async |code: &str| {
         let path =
             format!("/v1/hotels/{}/offers?check_in={DAY}&check_out=2026-12-26&promo_code={code}", hotel().id);

@@ -306,11 +306,11 @@ fn guests_who_have_not_checked_in_online_are_invited_once() {
 #[tokio::test]
 async fn rest_names_the_format_of_a_country_and_lists_the_register_as_a_table() {
     let (api, admin) = (test_api(false), administrator());
-    api.post(&admin, "/v1/properties", line(json!([{}]))).await;
+    api.post(&admin, "/v1/hotels", line(json!([{}]))).await;
     let day = reservations::zone::today(&reservations::zone::named("UTC"), api.services.now()).plus_days(9);
     let offers = format!("/v1/hotels/{}/offers?check_in={day}&check_out={}", hotel().id, day.plus_days(2));
     let offer = api.get(&admin, &offers).await.json["items"][0]["offer"].clone();
-    let base = format!("/v1/properties/{}", hotel().id);
+    let base = format!("/v1/hotels/{}", hotel().id);
     let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment": "at_hotel"});
     let booked = api.post(&admin, &format!("{base}/reservations"), booking).await.json;
     let path = format!("/v1/reservations/{}/stays/1/registration", booked["id"].as_str().unwrap());

@@ -206,11 +206,11 @@ fn an_agent_s_commission_is_that_of_the_journal() {
 #[tokio::test]
 async fn a_file_is_one_table_in_the_language_of_its_reader() {
     let (api, admin) = (test_api(false), administrator());
-    api.post(&admin, "/v1/properties", line(json!([{}]))).await;
+    api.post(&admin, "/v1/hotels", line(json!([{}]))).await;
     let day = reservations::zone::today(&reservations::zone::named("UTC"), api.services.now()).plus_days(9);
     let offers = format!("/v1/hotels/{}/offers?check_in={day}&check_out={}", hotel().id, day.plus_days(1));
     let offer = api.get(&admin, &offers).await.json["items"][0]["offer"].clone();
-    let base = format!("/v1/properties/{}", hotel().id);
+    let base = format!("/v1/hotels/{}", hotel().id);
     let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment": "at_hotel"});
     api.post(&admin, &format!("{base}/reservations"), booking).await;
     let days = format!("{base}/reports/performance?from={day}&to={day}");

@@ -191,9 +191,9 @@ fn line() -> Value {
 }
 
 #[tokio::test]
-async fn the_rest_api_has_the_taxes_of_properties_offers_and_reservations() {
+async fn the_rest_api_has_the_taxes_of_hotels_offers_and_reservations() {
     let api = test_api(false);
-    let created = api.post(&administrator(), "/v1/properties", line()).await;
+    let created = api.post(&administrator(), "/v1/hotels", line()).await;
     assert_eq!(
         (created.status, &created.json["tourist_taxes"]),
         (201, &line()["tourist_taxes"]),
@@ -202,7 +202,7 @@ async fn the_rest_api_has_the_taxes_of_properties_offers_and_reservations() {
     );
     let id = created.json["id"].as_str().unwrap();
     let root = administrator();
-    let import = |line: Value| api.post(&root, "/v1/properties/import", json!([line]));
+    let import = |line: Value| api.post(&root, "/v1/hotels/import", json!([line]));
     assert_eq!(import(line()).await.json["items"][0]["status"], "unchanged");
     let mut without = line();
     without.as_object_mut().unwrap().remove("tourist_taxes");

@@ -46,7 +46,8 @@ async fn get(api: &impl Endpoint<Output = poem::Response>, path: &str) -> (u16, 
 #[tokio::test]
 async fn hotels_are_listed_page_by_page_with_their_totals() {
     let api = api().await;
-    let first = "/v1/hotels?city=M%C3%BCnchen&check_in=2026-12-24&check_out=2026-12-27&sort=price&limit=5";
+    let first =
+        "/v1/search/hotels?city=M%C3%BCnchen&check_in=2026-12-24&check_out=2026-12-27&sort=price&limit=5";
     let (status, page) = get(&api, first).await;
     assert_eq!(status, 200, "{page}");
     let item = &page["items"][0];
@@ -84,10 +85,10 @@ async fn cities_and_single_hotels_are_found() {
         (&json!("cty_2867714"), &json!("Munich"), &json!(12))
     );
     assert_eq!(munich["country"], json!("DE"));
-    let (_, list) = get(&api, "/v1/hotels?city=cty_2867714&limit=1").await;
+    let (_, list) = get(&api, "/v1/search/hotels?city=cty_2867714&limit=1").await;
     let item = &list["items"][0];
     assert!(item.get("total").is_none() && item["from"]["amount"].is_i64(), "{item}");
-    let (status, hotel) = get(&api, &format!("/v1/hotels/{}", item["id"].as_str().unwrap())).await;
+    let (status, hotel) = get(&api, &format!("/v1/search/hotels/{}", item["id"].as_str().unwrap())).await;
     assert_eq!((status, &hotel["name"], &hotel["city"]), (200, &item["name"], &json!("Munich")), "{hotel}");
     assert_eq!(hotel["room_types"][0]["rate_plans"][0]["cancellation"]["free_until_hours"], json!(24));
 }
@@ -103,11 +104,11 @@ async fn a_city_is_told_by_which_name_it_matched_and_a_misspelled_name_selects_n
     assert_eq!(munich["full_name"], json!("Munich, Germany"));
     let (_, none) = get(&api, "/v1/cities?q=%F0%9F%8F%A8").await;
     assert_eq!(none["items"], json!([]));
-    let (status, problem) = get(&api, "/v1/hotels?city=Munihc").await;
+    let (status, problem) = get(&api, "/v1/search/hotels?city=Munihc").await;
     assert_eq!((status, &problem["type"]), (404, &json!("/problems/no-such-city")), "{problem}");
     let likely = json!({ "id": "cty_2867714", "full_name": "Munich, Germany" });
     assert_eq!(problem["candidates"][0], likely, "{problem}");
-    let (status, found) = get(&api, "/v1/hotels?city=cty_2867714").await;
+    let (status, found) = get(&api, "/v1/search/hotels?city=cty_2867714").await;
     assert_eq!((status, &found["city"]["name"]), (200, &json!("Munich")));
 }
 
@@ -120,13 +121,13 @@ async fn hotels_are_found_by_name_by_region_around_a_point_and_near_a_city_witho
     let (_, found) = get(&api, "/v1/destinations?q=Bayern").await;
     let region = &found["items"][0];
     assert_eq!((&region["kind"], &region["hotel_count"]), (&json!("region"), &json!(12)), "{found}");
-    let (_, list) = get(&api, &format!("/v1/hotels?city={}", region["id"].as_str().unwrap())).await;
+    let (_, list) = get(&api, &format!("/v1/search/hotels?city={}", region["id"].as_str().unwrap())).await;
     assert_eq!((&list["region"], list.get("city")), (region, None));
     assert_eq!(list["items"].as_array().unwrap().len(), 12);
 
-    let (_, list) = get(&api, "/v1/hotels?near=48.227,11.575&radius_km=10.5&count=true").await;
+    let (_, list) = get(&api, "/v1/search/hotels?near=48.227,11.575&radius_km=10.5&count=true").await;
     assert_eq!((&list["count"], &list["items"][0]["distance_km"]), (&json!(12), &json!(10.01)), "{list}");
-    let (_, list) = get(&api, "/v1/hotels?city=Augsburg&limit=2").await;
+    let (_, list) = get(&api, "/v1/search/hotels?city=Augsburg&limit=2").await;
     assert_eq!((&list["items"], &list["city"]["name"]), (&json!([]), &json!("Augsburg")));
     assert_eq!(list["nearby"][1]["city"], "Munich");
     assert_eq!(list["nearby"][1]["distance_km"].as_f64().map(f64::round), Some(56.0));
@@ -137,39 +138,39 @@ async fn invalid_requests_are_answered_with_problems() {
     let api = api().await;
     let dates = "check_in=2026-12-24&check_out=2026-12-27";
     let table = [
-        ("/v1/hotels", 400),
-        ("/v1/hotels?city=", 400),
-        ("/v1/hotels?city=xqzzw", 404),
-        ("/v1/hotels?city=cty_7", 404),
-        ("/v1/hotels?city=rgn_7", 404),
-        ("/v1/hotels?city=Vail", 404),
-        ("/v1/hotels?near=48.1", 400),
-        ("/v1/hotels?near=91,11", 400),
-        ("/v1/hotels?near=NaN,11", 400),
-        ("/v1/hotels?near=48.1,11.5&radius_km=0", 400),
-        ("/v1/hotels?near=48.1,11.5&radius_km=501", 400),
-        ("/v1/hotels?near=48.1,11.5&city=Munich", 422),
-        ("/v1/hotels?city=Munich&radius_km=5", 422),
-        ("/v1/hotels?near=90,180", 200),
-        ("/v1/hotels?city=Munich&check_in=2026-12-24", 422),
-        ("/v1/hotels?city=Munich&check_out=2026-12-24", 422),
-        ("/v1/hotels?city=Munich&check_in=2026-12-24&check_out=2026-12-24", 422),
-        ("/v1/hotels?city=Munich&check_in=2026-11-01&check_out=2026-11-03", 422),
-        ("/v1/hotels?city=Munich&check_in=tomorrow&check_out=2026-11-03", 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&guests=0"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&rooms=51"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&stars=6"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&min_price=-1"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&max_price=200.50"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&guests=1&rooms=2"), 422),
-        ("/v1/hotels?city=Munich&guests=2&rooms=3", 422),
+        ("/v1/search/hotels", 400),
+        ("/v1/search/hotels?city=", 400),
+        ("/v1/search/hotels?city=xqzzw", 404),
+        ("/v1/search/hotels?city=cty_7", 404),
+        ("/v1/search/hotels?city=rgn_7", 404),
+        ("/v1/search/hotels?city=Vail", 404),
+        ("/v1/search/hotels?near=48.1", 400),
+        ("/v1/search/hotels?near=91,11", 400),
+        ("/v1/search/hotels?near=NaN,11", 400),
+        ("/v1/search/hotels?near=48.1,11.5&radius_km=0", 400),
+        ("/v1/search/hotels?near=48.1,11.5&radius_km=501", 400),
+        ("/v1/search/hotels?near=48.1,11.5&city=Munich", 422),
+        ("/v1/search/hotels?city=Munich&radius_km=5", 422),
+        ("/v1/search/hotels?near=90,180", 200),
+        ("/v1/search/hotels?city=Munich&check_in=2026-12-24", 422),
+        ("/v1/search/hotels?city=Munich&check_out=2026-12-24", 422),
+        ("/v1/search/hotels?city=Munich&check_in=2026-12-24&check_out=2026-12-24", 422),
+        ("/v1/search/hotels?city=Munich&check_in=2026-11-01&check_out=2026-11-03", 422),
+        ("/v1/search/hotels?city=Munich&check_in=tomorrow&check_out=2026-11-03", 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&guests=0"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&rooms=51"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&stars=6"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&min_price=-1"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&max_price=200.50"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&guests=1&rooms=2"), 422),
+        ("/v1/search/hotels?city=Munich&guests=2&rooms=3", 422),
         // Without a number of guests there is one for each room.
-        ("/v1/hotels?city=Munich&rooms=3", 200),
-        (&format!("/v1/hotels?city=Munich&{dates}&sort=luck"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&limit=101"), 400),
-        (&format!("/v1/hotels?city=Munich&{dates}&cursor=abc"), 400),
-        ("/v1/hotels/htl_7", 404),
-        ("/v1/hotels/htl_00000000000000000000000000", 404),
+        ("/v1/search/hotels?city=Munich&rooms=3", 200),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&sort=luck"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&limit=101"), 400),
+        (&format!("/v1/search/hotels?city=Munich&{dates}&cursor=abc"), 400),
+        ("/v1/search/hotels/htl_7", 404),
+        ("/v1/search/hotels/htl_00000000000000000000000000", 404),
     ];
     for (path, expected) in table {
         let request = Request::builder().uri(path.parse().expect("a path")).finish();
@@ -193,7 +194,8 @@ async fn the_fast_path_answers_as_the_operation_does() {
     let fast_path = search::rest::fast_path(services.client(), cursors.clone());
     let fast = server().fast_path(search::rest::LIST_HOTELS, fast_path).endpoint();
     let dates = "check_in=2026-12-24&check_out=2026-12-27";
-    let next = get(&usual, &format!("/v1/hotels?city=Munich&{dates}&limit=5")).await.1["next_cursor"].clone();
+    let next =
+        get(&usual, &format!("/v1/search/hotels?city=Munich&{dates}&limit=5")).await.1["next_cursor"].clone();
     let next = next.as_str().expect("there are more hotels");
     for query in [
         format!("city=Munich&{dates}"),
@@ -221,7 +223,7 @@ async fn the_fast_path_answers_as_the_operation_does() {
         "city=Munich&check_in=2026-11-01&check_out=2026-11-03".to_owned(),
         "city=Munich&check_in=2026-12-24&check_out=2026-12-32".to_owned(),
     ] {
-        let path = format!("/v1/hotels?{query}");
+        let path = format!("/v1/search/hotels?{query}");
         let (mut answer, mut expected) = (get(&fast, &path).await, get(&usual, &path).await);
         for (_, body) in [&mut answer, &mut expected] {
             // Both are new for each response.

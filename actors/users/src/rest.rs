@@ -1,4 +1,4 @@
-//! The REST API: `/v1/users`, and the staff of properties.
+//! The REST API: `/v1/users`, and the staff of hotels.
 
 mod bodies;
 mod lookup;
@@ -8,7 +8,7 @@ mod staff;
 
 use std::sync::Arc;
 
-use api_types::{Creation, Update, invalid, scope};
+use api_types::{Body, Update, invalid, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
     Account, GetOwnAccount, ListAccounts, MailLink, NewPassword, Refusal, ResendVerification, UpdateProfile,
@@ -87,7 +87,7 @@ impl Api {
         Self { client, credentials, cursors, attempts, link_signatures }
     }
 
-    /// With the operations on the staff of properties, on the accounts of others, and on personal data.
+    /// With the operations on the staff of hotels, on the accounts of others, and on personal data.
     pub fn complete(
         self,
         retention: Retention,
@@ -152,9 +152,9 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        user: Unchecked<Creation<UserCreate>>,
+        user: Body<UserCreate>,
     ) -> Result<CreatedUnversioned<Registration>, ApiError> {
-        let UserCreate { account, language } = api_types::read(&user)?;
+        let UserCreate { account, language } = user.0;
         let email = account.email.clone();
         let accounts = self.accounts(request, &caller).await?;
         accounts.register(account, language).await.map_err(|error| account_failed(error, ""))?;
@@ -184,9 +184,9 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        reset: Unchecked<Creation<PasswordResetCreate>>,
+        reset: Body<PasswordResetCreate>,
     ) -> Result<NoContent, ApiError> {
-        let email = api_types::read(&reset)?.email;
+        let email = reset.0.email;
         let accounts = self.accounts(request, &caller).await?;
         accounts.request_reset(email).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
@@ -200,9 +200,9 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        reset: Unchecked<Creation<PasswordResetConfirm>>,
+        reset: Body<PasswordResetConfirm>,
     ) -> Result<NoContent, ApiError> {
-        let PasswordResetConfirm { token, password } = api_types::read(&reset)?;
+        let PasswordResetConfirm { token, password } = reset.0;
         let link = link(&self.link_signatures, &token)?;
         let accounts = self.accounts(request, &caller).await?;
         accounts.reset_password(link, password).await.map_err(|error| account_failed(error, ""))?;

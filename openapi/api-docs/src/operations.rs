@@ -11,7 +11,7 @@ use crate::viewer;
 pub(crate) struct Operation {
     pub id: String,
     pub summary: String,
-    /// `GET /v1/hotels/{hotel_id}`.
+    /// `GET /v1/search/hotels/{hotel_id}`.
     pub request: String,
     /// Its address in the reference.
     pub url: String,

@@ -58,13 +58,13 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let old = object("property.json")?;
     let staff = object("staff.json")?;
     let mut server = RetryingClient::sign_in(&target).await?;
-    let imported: Value = server.post_idempotent("/v1/properties/import", &hotel).await?;
+    let imported: Value = server.post_idempotent("/v1/hotels/import", &hotel).await?;
     let Some(id) =
         imported["items"][0]["hotel_id"].as_str().filter(|_| imported["items"][0]["problem"].is_null())
     else {
         bail!("hotel.jsonl was refused: {}", imported["items"][0]["problem"]);
     };
-    let base = format!("/v1/properties/{id}");
+    let base = format!("/v1/hotels/{id}");
     let mut import = Import { new: server.get(&base).await?, old, server, base };
     let unfinished = "the import is incomplete; run it again";
     // It needs `staff:write` and a recent sign-in, and the hotel can move without the names.
@@ -119,9 +119,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 
 struct Import<'a> {
     server: RetryingClient<'a>,
-    /// The path of the property.
+    /// The path of the hotel.
     base: String,
-    /// The property as it was exported, and as it is here.
+    /// The hotel as it was exported, and as it is here.
     old: Value,
     new: Value,
 }

@@ -126,7 +126,7 @@ async fn send(server: &ApiClient, batch: Batch, json: bool, tally: &mut Tally) -
     if batch.numbers.is_empty() {
         return Ok(());
     }
-    let request = server.request(reqwest::Method::POST, "/v1/properties/import");
+    let request = server.request(reqwest::Method::POST, "/v1/hotels/import");
     let request = request.header("content-type", "application/x-ndjson").body(batch.body);
     let results: Results = admin_client::send(request).await?;
     for mut result in results.items {

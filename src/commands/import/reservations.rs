@@ -226,7 +226,7 @@ async fn send(
     layout: &Layout,
     dry_run: bool,
 ) -> anyhow::Result<Outcome> {
-    let path = format!("/v1/properties/{hotel}/reservations/import?dry_run={dry_run}");
+    let path = format!("/v1/hotels/{hotel}/reservations/import?dry_run={dry_run}");
     let step = if dry_run { "rows checked" } else { "rows imported" };
     let progress = admin_client::progress::bar(sheet.rows.len() as u64, step);
     let Choices { columns, values, defaults, date_order, decimal_mark, repeated_rows } = layout.settled();

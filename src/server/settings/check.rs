@@ -190,7 +190,7 @@ mod tests {
             ("[services.reservation]\nshards = 2\n".to_owned(), Some((1, "is not a service"))),
             ("[services.reservations]\nshards = 0\n".to_owned(), Some((2, "1 to 1024"))),
             ("[reservations]\nhold = \"0s\"\n".to_owned(), Some((2, "at least 1"))),
-            ("[reservations]\naddress_property_rooms_max = 0\n".to_owned(), Some((2, "at least 1"))),
+            ("[reservations]\naddress_hotel_rooms_max = 0\n".to_owned(), Some((2, "at least 1"))),
             ("[limits]\naddress_rooms_per_hour = 0\n".to_owned(), Some((2, "1 to 1000000"))),
             ("[reservations]\nclient_unpaid_holds_default = 0\n".to_owned(), Some((2, "at least 1"))),
             ("[reservations]\nhold = \"400h\"\n".to_owned(), Some((2, "at most 7 days"))),

@@ -155,9 +155,9 @@ pub struct Reservations {
     pub client_unpaid_holds_default: u32,
     /// Maximum number of rooms of a property that visitors of one address hold unpaid. Those with an account are counted apart. All
     /// addresses of an IPv4 /24 or an IPv6 /48 have four times as many.
-    pub address_property_rooms_max: u32,
+    pub address_hotel_rooms_max: u32,
     /// Maximum number of room nights of one hold. In a day, an address holds one and a half times as many unpaid, and its network twice.
-    pub address_property_room_nights_max: u32,
+    pub address_hotel_room_nights_max: u32,
     /// Maximum number of rooms of a property that one email address, account or card has booked without paying anything.
     pub guest_unpaid_rooms_max: u32,
     /// The same for the nights of these rooms together.
@@ -178,8 +178,8 @@ impl Default for Reservations {
             hold_extension: Duration::from_secs(default.hold_extension_secs.into()),
             horizon_days: default.horizon_days,
             client_unpaid_holds_default: default.client_unpaid_holds_default,
-            address_property_rooms_max: default.address_property_rooms_max,
-            address_property_room_nights_max: default.address_property_room_nights_max,
+            address_hotel_rooms_max: default.address_hotel_rooms_max,
+            address_hotel_room_nights_max: default.address_hotel_room_nights_max,
             guest_unpaid_rooms_max: default.guest_unpaid_rooms_max,
             guest_unpaid_room_nights_max: default.guest_unpaid_room_nights_max,
             unguaranteed_rooms_percent: default.unguaranteed_rooms_percent,
@@ -197,8 +197,8 @@ impl From<Reservations> for contracts::reservations::Settings {
             hold_extension_secs: settings.hold_extension.secs(),
             horizon_days: settings.horizon_days,
             client_unpaid_holds_default: settings.client_unpaid_holds_default,
-            address_property_rooms_max: settings.address_property_rooms_max,
-            address_property_room_nights_max: settings.address_property_room_nights_max,
+            address_hotel_rooms_max: settings.address_hotel_rooms_max,
+            address_hotel_room_nights_max: settings.address_hotel_room_nights_max,
             guest_unpaid_rooms_max: settings.guest_unpaid_rooms_max,
             guest_unpaid_room_nights_max: settings.guest_unpaid_room_nights_max,
             unguaranteed_rooms_percent: settings.unguaranteed_rooms_percent,

@@ -47,7 +47,7 @@ async function connectable(build, name) {
 
 // Creates the hotel's first room types at Beds24, and connects it. `switchOn` ends with the first sync.
 async function connect({ server: { api }, control }, hotel, types) {
-  const path = `/v1/properties/${hotel.id}/channel-connection`;
+  const path = `/v1/hotels/${hotel.id}/channel-connection`;
   const { id, roomTypes } = await control("property", { name: hotel.name, currency: "EUR", roomTypes: types.map(({ name }) => ({ name, qty: 1, maxPeople: 2 })) });
   await api("PUT", path, { invite_code: (await control("invite")).code });
   await until("the connection", async () => (await api("GET", path)).status === "off");
@@ -75,7 +75,7 @@ async function closingMs({ server, nights }, hotel, room, night) {
   const isClosed = async () => (await nights(room, night, night))[0].numAvail === 0;
   assert(!await isClosed(), "a night is closed before its sale");
   return timeMs(async () => {
-    await server.api("POST", `/v1/properties/${hotel.id}/reservations`, sale);
+    await server.api("POST", `/v1/hotels/${hotel.id}/reservations`, sale);
     await until("a sold room to be closed", isClosed, 50);
   });
 }

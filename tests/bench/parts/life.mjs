@@ -61,7 +61,7 @@ async function settled(subject) {
 
 const bookingLinks = (desk, page) => [...new Set(String(page.body).match(/rsv_\w+/g))].map((id) => `${desk}/bookings/${id}`);
 const chart = (desk, days) => `${desk}/chart?from=${inDays(days)}&days=31`;
-const report = ({ server, hotelId }, from, to) => server.send("GET", `/v1/properties/${hotelId}/reports/summary?from=${inDays(from)}&to=${inDays(to)}`);
+const report = ({ server, hotelId }, from, to) => server.send("GET", `/v1/hotels/${hotelId}/reports/summary?from=${inDays(from)}&to=${inDays(to)}`);
 
 async function reads(subject) {
   const { manager, desk } = subject, pageMs = (path, expected) => medianMs(TIMES, () => manager.get(path), (page) => ok(page, expected));

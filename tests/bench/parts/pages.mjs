@@ -63,7 +63,7 @@ async function photoPage(browser, server, measure) {
   await page.close();
   const url = `${server.url}/hotels/${id}?${stay(40, 2)}&guests=2&rooms=1`;
   await server.untilDelivered();
-  await server.api("POST", `/v1/properties/${id}/photos`, { image });
+  await server.api("POST", `/v1/hotels/${id}/photos`, { image });
   await until("the photo", async () => (await send("GET", url)).body.includes(".jpg"));
   await measure("photo", { open: at(url), use: tap("#check_in") });
 }

@@ -20,7 +20,7 @@ async function setUp(build) {
   const server = await serve(build, { demo: true }), cities = [], below = random();
   await server.untilIdle();
   for (const name of CITIES) {
-    const { city, items } = json(await send("GET", `${server.url}/v1/hotels?city=${name}&${stay(30, 2)}`));
+    const { city, items } = json(await send("GET", `${server.url}/v1/search/hotels?city=${name}&${stay(30, 2)}`));
     assert(items.length, `no hotels in ${name}`);
     cities.push(city.id);
   }
@@ -29,7 +29,7 @@ async function setUp(build) {
 }
 
 async function atFullLoad({ server, queries }) {
-  const requests = queries.map((query) => [`/v1/hotels?${query}&limit=20`]), before = server.cpuMs();
+  const requests = queries.map((query) => [`/v1/search/hotels?${query}&limit=20`]), before = server.cpuMs();
   const sample = await saturate(server.url, requests, size(3, 5));
   return { ...sample, perCpu: 1000 * sample.count / (server.cpuMs() - before) };
 }
@@ -37,13 +37,13 @@ async function atFullLoad({ server, queries }) {
 async function underAttack({ server, queries }) {
   const [attacker, ...guests] = list(21, () => new Visitor(server.url, { isRemote: true }));
   const expensive = async (index) => {
-    const response = await attacker.get(`/v1/hotels?near=48.14,11.58&radius_km=500&${stay(7 + index % 300, 60)}&rooms=4&guests=10&sort=price&limit=100&count=true`);
+    const response = await attacker.get(`/v1/search/hotels?near=48.14,11.58&radius_km=500&${stay(7 + index % 300, 60)}&rooms=4&guests=10&sort=price&limit=100&count=true`);
     if (response.status < 500 && ![408, 429].includes(response.status)) ok(response);
   };
   // The attack begins with a burst, and ignores Retry-After.
   const time = sleep(size(8000, 1000));
   const [ordinary] = await Promise.all([
-    pacedDuring(time, size(50, 10), async (index) => ok(await cycle(guests, index).get(`/v1/hotels?${queries[index]}`))),
+    pacedDuring(time, size(50, 10), async (index) => ok(await cycle(guests, index).get(`/v1/search/hotels?${queries[index]}`))),
     pacedDuring(time, size(EXPENSIVE_PER_SECOND, 2), expensive),
     ...list(size(EXPENSIVE_PER_SECOND, 2), expensive),
   ]);

@@ -25,7 +25,7 @@ export const roomType = (index, rooms, plans = 1) => ({
 // A zone in which it is about noon, so that no business day ends during the run. The sign of these zones is inverted.
 const HOURS_BEHIND = new Date().getUTCHours() - 12, ZONE = `Etc/GMT${HOURS_BEHIND < 0 ? "" : "+"}${HOURS_BEHIND}`;
 
-export const createHotel = (server, reference, room_types, more) => server.api("POST", "/v1/properties", {
+export const createHotel = (server, reference, room_types, more) => server.api("POST", "/v1/hotels", {
   reference, name: `Hotel ${reference}`, city: "Lisbon", country: "PT", latitude: 38.72, longitude: -9.14, time_zone: ZONE, currency: "EUR",
   acknowledged_uncertified: ["cash", "invoices"], room_types, ...more,
 });
@@ -33,7 +33,7 @@ export const createHotel = (server, reference, room_types, more) => server.api("
 // Gives each room of a hotel a number.
 async function numberRooms(server, hotel) {
   const rooms = hotel.room_types.flatMap((type, floor) => list(type.rooms, (door) => ({ type, number: `${String.fromCharCode(65 + floor)}${door + 1}` })));
-  for (const { type, number } of rooms) await server.api("POST", `/v1/properties/${hotel.id}/rooms`, { number, room_type_id: type.id });
+  for (const { type, number } of rooms) await server.api("POST", `/v1/hotels/${hotel.id}/rooms`, { number, room_type_id: type.id });
   return rooms;
 }
 
@@ -64,7 +64,7 @@ export async function offerFor(server, id, days) {
 }
 
 // A booking by staff.
-export const book = (server, id, offer) => server.api("POST", `/v1/properties/${id}/reservations`, { offer, guest: { name: "Ada Guest" }, payment: "at_hotel" });
+export const book = (server, id, offer) => server.api("POST", `/v1/hotels/${id}/reservations`, { offer, guest: { name: "Ada Guest" }, payment: "at_hotel" });
 
 // A partner that holds the offers in turn: one with `hold`, or with `requests` for `saturate`. It can be used for ten minutes.
 export async function partner(server, offers) {
@@ -99,7 +99,7 @@ function history(rooms, perRoom) {
 // A hotel in operation: it has numbered rooms, and imported bookings.
 export async function bookedHotel(server, reference, { rooms: count, types, plans, bookingsPerRoom }) {
   const hotel = await createHotel(server, reference, list(types, (type) => roomType(type, Math.floor((count + type) / types), plans)));
-  const [property, desk] = [`/v1/properties/${hotel.id}`, `/desk/${hotel.id}`];
+  const [property, desk] = [`/v1/hotels/${hotel.id}`, `/desk/${hotel.id}`];
   const bookings = history(await numberRooms(server, hotel), bookingsPerRoom), file = `${server.data}.csv`;
   const row = ({ first, nights, cents, type, status, room, name, email, phone }, index) =>
     [index + 1, date(first), date(first + nights), type, 2, (cents * nights / 100).toFixed(2), status, cycle(["Direct", "Online TA"], index), room, name, email, phone];

@@ -48,7 +48,7 @@ const backup = ({ server }) => cost("backup", server, async () => {
 // An erasure requests the same vacuum as the daily retention does.
 async function vacuum({ server, hotelId }) {
   const email = `${randomUUID()}@guest.example`;
-  await server.api("POST", `/v1/properties/${hotelId}/guests`, { name: "Erna Erased", email });
+  await server.api("POST", `/v1/hotels/${hotelId}/guests`, { name: "Erna Erased", email });
   await server.command("privacy", "erase", email);
   return cost("vacuum", server, async () => {
     await until("the vacuum", async () => !(await server.api("POST", "/v1/cluster/vacuum")).pending.length, 1000);

@@ -46,7 +46,7 @@ async fn a_lost_booking_that_the_bank_knows_keeps_its_room_and_is_booked_again_w
     let again = json!({
         "offer": offer, "guest": {"name": "Ann Guest"}, "payment": "at_hotel", "lost_reservation_id": lost["id"],
     });
-    let booked = admin.post(&format!("/v1/properties/{hotel}/reservations"), &again).await.expect(201).json();
+    let booked = admin.post(&format!("/v1/hotels/{hotel}/reservations"), &again).await.expect(201).json();
     eventually("the end of the finding", || async {
         (admin.get(&finding).await.json()["outcome"] == "confirmed").then_some(())
     })

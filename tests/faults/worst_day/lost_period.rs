@@ -17,7 +17,7 @@ async fn a_restore_announces_its_gap_and_keeps_the_days_open_for_a_manager() {
     partner.pay(&held, "pm_card_visa").await;
     partner.once(&held, "confirmed").await;
     admin.post("/v1/test-clocks", &json!({"hotel_id": id})).await.expect(201);
-    let property = format!("/v1/properties/{id}");
+    let property = format!("/v1/hotels/{id}");
     let books = format!("{property}/books");
     server.operate(&["backup", "create", "early.backup"]).done();
     server.stop();

@@ -20,7 +20,7 @@ async fn the_portals_messages_that_a_restore_has_lost_are_applied_again_and_once
     let hotels = vec![hotel("inn", "Inn", 1)];
     let mut server = TestServer::plan().variables(variables.clone()).hotels(hotels).open().await;
     let inn = server.hotel_id("inn").await;
-    let base = format!("/v1/properties/{inn}");
+    let base = format!("/v1/hotels/{inn}");
     let path = |id: &str| format!("{base}/channel-reservations/portal/{id}");
     let admin = server.admin().await;
     let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].clone();

@@ -117,7 +117,7 @@ async fn an_invoice_has_a_name_and_an_address() {
 #[tokio::test]
 async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_typed() {
     let site = Site::start().await;
-    let settings = Settings { address_property_rooms_max: 1, ..Settings::default() };
+    let settings = Settings { address_hotel_rooms_max: 1, ..Settings::default() };
     site.as_administrator(Configure { slot: Slot::default(), settings }).await;
     // Another visitor at the same address holds a room and has not paid.
     let (mut browser, mut neighbour) = (site.browser(), site.browser());

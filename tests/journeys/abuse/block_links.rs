@@ -16,7 +16,7 @@ async fn one_mailbox_cannot_book_a_whole_block_and_its_link_can_be_closed_and_re
     inn["taxes"] = json!([]);
     let server = TestServer::plan().hotels(vec![inn]).open().await;
     let (id, admin, booker) = (server.hotel_id("inn").await, server.admin().await, server.booker().await);
-    let property = format!("/v1/properties/{id}");
+    let property = format!("/v1/hotels/{id}");
     let organiser =
         json!({"name": "Ann and Bo Meyer", "address": "Rynek 1", "city": "Opole", "country": "PL"});
     let organiser = admin.post(&format!("{property}/companies"), &organiser).await.expect(201).json();

@@ -40,7 +40,7 @@ impl LeftSignedIn {
         for number in 100..100 + GUESTS {
             reservations.push(book(&admin, &hotel, number).await);
         }
-        let listed = admin.get(&format!("/v1/properties/{hotel}/guests?limit=100")).await.expect(200).json();
+        let listed = admin.get(&format!("/v1/hotels/{hotel}/guests?limit=100")).await.expect(200).json();
         let guests = listed["items"].as_array().unwrap().iter().map(|one| text(&one["id"]).to_owned());
         let guests: Vec<String> = guests.collect();
         assert_eq!(guests.len(), GUESTS);
@@ -120,8 +120,7 @@ async fn book(admin: &Caller, hotel: &str, number: usize) -> String {
         "phone": format!("+48 600 100 {number}"),
     });
     let booking = json!({"offer": offer, "guest": guest, "payment": "at_hotel"});
-    let booked =
-        admin.post(&format!("/v1/properties/{hotel}/reservations"), &booking).await.expect(201).json();
+    let booked = admin.post(&format!("/v1/hotels/{hotel}/reservations"), &booking).await.expect(201).json();
     let id = text(&booked["id"]).to_owned();
     let home = json!({"address": format!("Quaxley Street {number}"), "city": "Gdańsk", "country": "PL"});
     let person = json!({
@@ -150,7 +149,7 @@ async fn the_register_the_bookings_and_the_books_need_a_recent_sign_in_and_are_l
         assert_asks_to_sign_in(&inn.desk(file).await);
     }
     for file in ["register", "reservations", "books.zip"] {
-        let request = inn.app.get(&format!("/v1/properties/{}/{file}?{period}", inn.hotel));
+        let request = inn.app.get(&format!("/v1/hotels/{}/{file}?{period}", inn.hotel));
         let request = if file == "books.zip" { request } else { request.header("accept", "text/csv") };
         request.await.problem(403, "stale-sign-in");
     }
@@ -170,7 +169,7 @@ async fn the_register_the_bookings_and_the_books_need_a_recent_sign_in_and_are_l
 #[tokio::test]
 async fn paging_through_a_list_counts_as_many_people() {
     let Some(inn) = LeftSignedIn::new("receptionist").await else { return };
-    let first = format!("/v1/properties/{}/guests?limit=5", inn.hotel);
+    let first = format!("/v1/hotels/{}/guests?limit=5", inn.hotel);
     let mut address = first.clone();
     for _ in 0..4 {
         let page = inn.app.get(&address).await.expect(200).json();
@@ -178,7 +177,7 @@ async fn paging_through_a_list_counts_as_many_people() {
     }
     inn.app.get(&address).await.problem(403, "stale-sign-in");
     // Single records can still be read.
-    let last = format!("/v1/properties/{}/guests/{}", inn.hotel, inn.guests[GUESTS - 1]);
+    let last = format!("/v1/hotels/{}/guests/{}", inn.hotel, inn.guests[GUESTS - 1]);
     assert!(text(&inn.app.get(&last).await.expect(200).json()["email"]).starts_with("quaxley"));
 }
 
@@ -217,7 +216,7 @@ async fn a_normal_shift_asks_for_no_sign_in() {
     assert_eq!(read["people"][0]["identity_document"]["number"], "***100");
     inn.app.put(&form, &read).await.expect(200);
     let masked = json!({"name": "Ola Nowak", "email": "q***@guest.example"});
-    let refused = inn.app.post(&format!("/v1/properties/{}/guests", inn.hotel), &masked).await;
+    let refused = inn.app.post(&format!("/v1/hotels/{}/guests", inn.hotel), &masked).await;
     assert!([400, 422].contains(&refused.status), "{}", refused.text());
     assert!(inn.logged("contacts.read", "usr_").await.is_empty());
 
@@ -234,7 +233,7 @@ async fn the_bulk_reads_of_a_client_are_logged_once_a_day() {
     let Some(inn) = LeftSignedIn::new("receptionist").await else { return };
     let (id, secret) = inn.server.new_client("reservations:read exports:read", &[&inn.hotel]).await;
     let client = inn.server.sign_in(&id, &secret).await;
-    let property = format!("/v1/properties/{}", inn.hotel);
+    let property = format!("/v1/hotels/{}", inn.hotel);
     for _ in 0..3 {
         client.get(&format!("{property}/guests?limit=100")).await.expect(200);
         let register = client.get(&format!("{property}/register?{}", inn.period())).await.expect(200);

@@ -43,7 +43,7 @@ async fn no_cash_leaves_the_drawer_and_no_stay_is_given_away_without_a_recent_si
     inn["taxes"] = json!([]);
     let mut server = TestServer::plan().hotels(vec![inn]).variables(clock.variables()).open().await;
     let id = server.hotel_id("inn").await;
-    let property = format!("/v1/properties/{id}");
+    let property = format!("/v1/hotels/{id}");
     let entries = format!("{property}/cash-book/entries");
     let tom = hire(&server, &id, "Tom", "receptionist").await;
     let mut session = Session::begin(&server, &tom, &all_scopes()).await;
@@ -103,7 +103,7 @@ async fn a_manager_finds_who_paid_out_although_he_took_another_name_and_closed_h
     let hotels = vec![hotel("inn", "Inn", 4), hotel("other", "Other", 4)];
     let server = TestServer::plan().hotels(hotels).open().await;
     let (id, other) = (server.hotel_id("inn").await, server.hotel_id("other").await);
-    let [property, foreign] = [&id, &other].map(|id| format!("/v1/properties/{id}"));
+    let [property, foreign] = [&id, &other].map(|id| format!("/v1/hotels/{id}"));
     let (tom, maria) =
         (hire(&server, &id, "Tom", "receptionist").await, hire(&server, &id, "Maria", "manager").await);
     let (thief, manager) =

@@ -13,7 +13,7 @@ async fn a_hotel_without_rooms_takes_enquiries_that_mail_no_typed_text_and_can_b
     assert!(page.contains("Send an enquiry"), "the visitor is only refused");
 
     let (partner, admin) = (server.booker().await, server.admin().await);
-    let path = format!("/v1/properties/{hotel}/enquiries");
+    let path = format!("/v1/hotels/{hotel}/enquiries");
     let email = "quaxley@guest.example";
     let enquiry = json!({
         "check_in": check_in, "check_out": check_out, "rooms": 2, "adults": 4,

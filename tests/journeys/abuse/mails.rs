@@ -22,7 +22,7 @@ async fn a_stale_sign_in_neither_mails_many_strangers_nor_changes_what_guests_ge
     let scope = "hotel:manage reservations:read";
     let mut session = Session::begin(&server, &owner, scope).await;
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
-    let property = format!("/v1/properties/{river}");
+    let property = format!("/v1/hotels/{river}");
     let offer = admin.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
     let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment": "at_hotel"});
     let booked = admin.post(&format!("{property}/reservations"), &booking).await.expect(201).json();
@@ -63,7 +63,7 @@ async fn a_visitor_who_books_without_a_card_gets_the_door_code_only_from_staff()
     inn["room_types"][0]["rate_plans"][0]["payment"] = json!({"due": "at_hotel"});
     let server = TestServer::plan().hotels(vec![inn]).open().await;
     let (admin, id) = (server.admin().await, server.hotel_id("inn").await);
-    let property = format!("/v1/properties/{id}");
+    let property = format!("/v1/hotels/{id}");
     // The text goes wherever the settings suggest the key's place.
     let secret = "The key is behind the geraniums.";
     let texts = |field: &str| json!({"mail_texts": [{"language": "en", field: secret}]});
@@ -82,7 +82,7 @@ async fn a_visitor_who_books_without_a_card_gets_the_door_code_only_from_staff()
     server.mail(&visitor.email, "is confirmed").await;
     server.wait_until_outboxes_empty().await;
     assert!(server.mails().iter().all(|mail| !mail.text.contains(secret)), "the key's place was mailed");
-    let public = server.anyone().get(&format!("/v1/hotels/{id}")).await.text();
+    let public = server.anyone().get(&format!("/v1/search/hotels/{id}")).await.text();
     assert!(!public.contains(secret) && !booked.to_string().contains(secret));
 
     let is_task = async || {

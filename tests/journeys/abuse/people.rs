@@ -23,7 +23,7 @@ async fn register(staff: &Caller, hotel: &str, booked: &Value) {
 
 async fn register_as(staff: &Caller, hotel: &str, booked: &Value, given: &str, family: &str) {
     let asks = json!({"guest_register": {"asks_document": true}});
-    staff.patch(&format!("/v1/properties/{hotel}"), &asks).await.expect(200);
+    staff.patch(&format!("/v1/hotels/{hotel}"), &asks).await.expect(200);
     let person = |given: &str, family: &str, number: &str| {
         json!({
             "given_name": given, "family_name": family, "born_on": "1980-05-01", "nationality": "IE",
@@ -53,7 +53,7 @@ async fn a_companion_in_the_register_is_found_exported_and_erased() {
     let page = page.await.expect(200).text();
     assert!(page.contains("Yolanda Quaxley"), "the desk does not find the companion");
 
-    let search = format!("/v1/properties/{river}/guests?q=yol&in_register=true");
+    let search = format!("/v1/hotels/{river}/guests?q=yol&in_register=true");
     let found = admin.get(&search).await.expect(200).json()["items"][0].take();
     let id = text(&found["id"]);
     assert_eq!((field(&page, "guest_id").as_str(), &found["reservation_id"]), (id, &booked["id"]));
@@ -77,7 +77,7 @@ async fn a_companion_in_the_register_is_found_exported_and_erased() {
     );
     server.wait_until_outboxes_empty().await;
     for kind in ["exported", "erased"] {
-        let log = format!("/v1/properties/{river}/security-log?kind=personal_data.{kind}");
+        let log = format!("/v1/hotels/{river}/security-log?kind=personal_data.{kind}");
         assert_eq!(admin.get(&log).await.expect(200).json()["items"][0]["reservation_id"], booked["id"]);
     }
     assert_no_trace(server).await;
@@ -108,7 +108,7 @@ async fn people_who_share_an_address_are_exported_and_erased_one_by_one() {
     assert_ne!(record, admin.reservation(&other).await["guest_id"], "two people are one guest");
 
     // Each also has a portal's message that waits for staff.
-    let base = format!("/v1/properties/{river}");
+    let base = format!("/v1/hotels/{river}");
     for (id, name) in [("A1", NAME), ("B1", "Bo Berg")] {
         let total = json!({"amount": 10_000, "currency": "PLN"});
         let stay = json!({"room_type_id": "DBL", "check_in": day(20), "check_out": day(21), "adults": 1, "total": total});

@@ -117,7 +117,7 @@ impl Inn {
     async fn ask(&self, visitor: &Visitor, from: &str, stay: &Stay) -> Answer {
         let enquiry = json!({"check_in": stay.check_in, "check_out": stay.check_out, "rooms": stay.rooms,
             "adults": stay.guests, "name": "A Guest", "email": visitor.email});
-        visitor.post(from, &format!("/v1/properties/{}/enquiries", self.id), &enquiry).await
+        visitor.post(from, &format!("/v1/hotels/{}/enquiries", self.id), &enquiry).await
     }
 }
 
@@ -186,7 +186,7 @@ async fn bookings_from_one_network_cannot_close_an_inn_without_a_bank() {
     let ticked: Vec<_> = booked.iter().map(|one| ("cancelled_reservation_ids", text(&one["id"]))).collect();
     submit(&inn.server, &mut cookie, [page.as_str(); 2], &ticked).await;
     assert_eq!(visitors[0].api.reservation(&booked[0]).await["status"], "cancelled");
-    let (admin, property) = (inn.server.admin().await, format!("/v1/properties/{}", inn.id));
+    let (admin, property) = (inn.server.admin().await, format!("/v1/hotels/{}", inn.id));
     let surge = async || {
         admin.get(&format!("{property}/night-audit")).await.expect(200).json()["surge_reservation_ids"].take()
     };

@@ -36,7 +36,7 @@ async fn a_workbook_whose_sheets_repeat_one_part_is_refused_and_the_next_import_
     let importer = client(&server, "imports:write", &river).await;
     let import = async |file: &[u8]| {
         let body = json!({"file": data_encoding::BASE64.encode(file)});
-        importer.post(&format!("/v1/properties/{river}/reservations/import"), &body).await.expect(200).json()
+        importer.post(&format!("/v1/hotels/{river}/reservations/import"), &body).await.expect(200).json()
     };
 
     // A fast machine reaches the limit of bytes, and a slow one the deadline. Both have this answer.

@@ -126,7 +126,7 @@ pub(super) async fn read_json<T: serde::de::DeserializeOwned>(
 pub(super) async fn hotels(server: &ApiClient, on_sale: bool) -> anyhow::Result<Vec<String>> {
     let lines: Vec<String> = (1..=HOTELS).map(|number| line(number, on_sale).to_string()).collect();
     let request =
-        server.request(Method::POST, "/v1/properties/import").header("content-type", "application/x-ndjson");
+        server.request(Method::POST, "/v1/hotels/import").header("content-type", "application/x-ndjson");
     let results: Results =
         admin_client::send(request.body(lines.join("\n"))).await.context("importing the load hotels")?;
     if let Some(problem) = results.items.iter().find_map(|result| result.problem.as_ref()) {
@@ -204,7 +204,7 @@ pub(super) async fn wait_until_found(site: &Site) -> anyhow::Result<()> {
     struct Found {
         items: Vec<Value>,
     }
-    let request = site.get(&format!("/v1/hotels?city={}&limit=1", encoded(CITY)), None)?;
+    let request = site.get(&format!("/v1/search/hotels?city={}&limit=1", encoded(CITY)), None)?;
     let mut connection = Connection::to(site);
     let begun = tokio::time::Instant::now();
     loop {

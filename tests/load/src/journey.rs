@@ -48,8 +48,9 @@ impl Worker {
         let stay = shared.plan.stays[self.below(shared.plan.stays.len())];
 
         let (check_in, check_out, city) = (stay.0, stay.1, encoded(CITY));
-        let path =
-            format!("/v1/hotels?city={city}&check_in={check_in}&check_out={check_out}&guests=2&limit=20");
+        let path = format!(
+            "/v1/search/hotels?city={city}&check_in={check_in}&check_out={check_out}&guests=2&limit=20"
+        );
         let found: Page<Hotel> = read(self.send(Some("search"), built(site.get(&path, None))?).await?)?;
         // Only the fixture's hotels are booked.
         let ours: Vec<&Hotel> =

@@ -103,7 +103,7 @@ impl Plan {
                 let check_in = today.plus_days(FIRST_ARRIVAL + day);
                 let check_out = check_in.plus_days(1 + day % 3);
                 let path = format!(
-                    "/v1/hotels?city={id}&check_in={check_in}&check_out={check_out}&guests=2&limit=20"
+                    "/v1/search/hotels?city={id}&check_in={check_in}&check_out={check_out}&guests=2&limit=20"
                 );
                 self.searches.push(self.site.get(&path, None)?);
                 let order = ORDERS[(nth + day as usize) % ORDERS.len()];

@@ -43,7 +43,7 @@ impl Cluster {
 
     /// The id of the first imported hotel.
     pub async fn hotel(&self, at: &str) -> String {
-        let page = self.admin(at).await.get("/v1/properties?limit=1").await.expect(200).json();
+        let page = self.admin(at).await.get("/v1/hotels?limit=1").await.expect(200).json();
         text(&page["items"][0]["id"])
     }
 

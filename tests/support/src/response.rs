@@ -6,7 +6,7 @@ use serde_json::Value;
 /// A complete HTTP response.
 #[derive(Debug, Clone)]
 pub struct Answer {
-    /// The method and path of the request, such as `GET /v1/hotels`.
+    /// The method and path of the request, such as `GET /v1/search/hotels`.
     pub request_line: String,
     pub status: u16,
     pub headers: HeaderMap,

@@ -377,7 +377,7 @@ impl TestServer {
     /// When no hotel has this reference.
     pub async fn hotel_id(&self, reference: &str) -> String {
         let admin = self.admin().await;
-        let mut path = "/v1/properties?limit=100".to_owned();
+        let mut path = "/v1/hotels?limit=100".to_owned();
         loop {
             let page = admin.get(&path).await.expect(200).json();
             let mut items = page["items"].as_array().into_iter().flatten();
@@ -386,7 +386,7 @@ impl TestServer {
             }
             let next = page["next_cursor"].as_str();
             path = format!(
-                "/v1/properties?limit=100&cursor={}",
+                "/v1/hotels?limit=100&cursor={}",
                 next.unwrap_or_else(|| panic!("no hotel {reference}: {page}"))
             );
         }

@@ -1,7 +1,7 @@
 //! Management of OAuth clients, for operators and `auberge client`.
 
 use ::token::random_secret;
-use api_types::{Creation, Schema, Update, scope};
+use api_types::{Body, Schema, Update, scope};
 use contracts::auth::{
     ClientKind, ClientProfile, CreateClient, GetClient, GrantType, InvalidRedirect, ListClients, Refusal,
     RevokeClient, RotateClientSecret, UpdateClient, client_secret_hash,
@@ -160,9 +160,9 @@ impl Clients {
     async fn create(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
-        body: Unchecked<Creation<ClientInput>>,
+        body: Body<ClientInput>,
     ) -> Result<Secret<MadeClient>, ApiError> {
-        let ClientInput { name, scope, kind, grant_types, redirect_uris, hotels } = api_types::read(&body)?;
+        let ClientInput { name, scope, kind, grant_types, redirect_uris, hotels } = body.0;
         let secret = (kind == ClientKind::Confidential).then(|| random_secret("sec_"));
         let grant_types = match (grant_types.is_empty(), redirect_uris.is_empty()) {
             (true, true) => vec![GrantType::ClientCredentials],

@@ -3,16 +3,14 @@
 mod mapping;
 mod status;
 
-use api_types::{Creation, expected_version, id_in_path, scope};
+use api_types::{Body, expected_version, id_in_path, scope};
 use contracts::channels::{
     CloseConnection, CompareConnection, Connection, Disconnect, GetConnection, GetWebhookSerial,
     PokeConnection, Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::reservations::{self, GetManagedHotel};
 use domain::{Hotel, HotelId};
-use edge::{
-    ApiError, Caller, IfMatch, Json, MergePatch, NoContent, SignedIn, Unchecked, WithETag, problem_types,
-};
+use edge::{ApiError, Caller, IfMatch, Json, MergePatch, NoContent, SignedIn, WithETag, problem_types};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
@@ -31,11 +29,11 @@ pub struct Api {
 impl Api {
     /// Connect a channel manager
     ///
-    /// Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
+    /// Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few seconds, the
     /// `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
     /// The connection has not been tried against the live service of Beds24.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection",
+        path = "/hotels/:hotel_id/channel-connection",
         method = "put",
         operation_id = "setChannelConnection"
     )]
@@ -43,11 +41,11 @@ impl Api {
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        access: Unchecked<Creation<ChannelConnectionCreate>>,
+        access: Body<ChannelConnectionCreate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let access = api_types::read::<ChannelConnectionCreate>(&access)?;
+        let access = access.0;
         let call = caller.call();
         let client = &self.shared.client;
         let expect = expected_version(if_match.0.as_ref())?;
@@ -68,16 +66,16 @@ impl Api {
 
     /// Get the connection to a channel manager
     ///
-    /// With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+    /// With the channel manager's listings, the mapping, the backlog, the differences and any failure. Tokens are never returned.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection",
+        path = "/hotels/:hotel_id/channel-connection",
         method = "get",
         operation_id = "getChannelConnection"
     )]
     async fn get(
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let request = GetConnection { hotel: id_in_path(&hotel_id)?, waits: false };
@@ -89,7 +87,7 @@ impl Api {
     /// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
     /// bookings become reservations. A room that leaves the mapping is closed there.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection",
+        path = "/hotels/:hotel_id/channel-connection",
         method = "patch",
         operation_id = "updateChannelConnection"
     )]
@@ -97,7 +95,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         change: MergePatch<ChannelConnectionUpdate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
@@ -118,7 +116,7 @@ impl Api {
     /// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
     /// that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection/close",
+        path = "/hotels/:hotel_id/channel-connection/close",
         method = "post",
         operation_id = "closeChannelConnection"
     )]
@@ -126,7 +124,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let request =
@@ -138,7 +136,7 @@ impl Api {
     ///
     /// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection/replace-webhook-key",
+        path = "/hotels/:hotel_id/channel-connection/replace-webhook-key",
         method = "post",
         operation_id = "replaceChannelWebhookKey"
     )]
@@ -146,7 +144,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
@@ -158,7 +156,7 @@ impl Api {
     ///
     /// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection",
+        path = "/hotels/:hotel_id/channel-connection",
         method = "delete",
         operation_id = "deleteChannelConnection"
     )]
@@ -166,7 +164,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let request =
@@ -178,16 +176,16 @@ impl Api {
     /// Preview what the channel manager gets
     ///
     /// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
-    /// 404 until a property of the channel manager has been read.
+    /// 404 until a listing of the channel manager has been read.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection/preview",
+        path = "/hotels/:hotel_id/channel-connection/preview",
         method = "get",
         operation_id = "previewChannelConnection"
     )]
     async fn preview(
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night; today by default. The preview stays within the nights that are sent.
         from: Query<Option<edge::Date>>,
@@ -200,7 +198,7 @@ impl Api {
             Some((property, mapping)) => (property, mapping.clone()),
             None => suggestions::property(&hotel, &stored.properties)
                 .map(|property| (property, suggestions::mapping(&hotel, property)))
-                .ok_or_else(|| ApiError::not_found("No property of the channel manager has been read."))?,
+                .ok_or_else(|| ApiError::not_found("No listing of the channel manager has been read."))?,
         };
         let from = from.0.map(api_types::contract_date);
         let rooms = connection::preview(&self.shared.client, &call, &hotel, (property, &mapping), from).await;
@@ -210,17 +208,17 @@ impl Api {
 
     /// Compare with the channel manager now
     ///
-    /// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+    /// Has its listings read again. If the connection is on, all nights and bookings are compared too, as they are daily.
     /// The result is in the connection once `comparing` is false.
     #[oai(
-        path = "/properties/:hotel_id/channel-connection/compare",
+        path = "/hotels/:hotel_id/channel-connection/compare",
         method = "post",
         operation_id = "compareChannelConnection"
     )]
     async fn compare(
         &self,
         #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         self.shared.call(&caller.call(), CompareConnection { hotel: id_in_path(&hotel_id)? }).await?;
@@ -235,7 +233,7 @@ impl Api {
     async fn webhook(
         &self,
         caller: Caller,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The secret in the address of the webhook
         #[oai(default, validator(max_length = 64))]

@@ -1,8 +1,8 @@
 //! Operations on the calendar feeds of portals.
 
-use api_types::{Creation, scope};
+use api_types::{Body, scope};
 use contracts::channels::{Feed, RefreshFeed, Refusal, RemoveFeed};
-use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked};
+use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use group::Failure;
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -71,11 +71,11 @@ impl Api {
     /// List the portals' calendar feeds
     ///
     /// For managers.
-    #[oai(path = "/properties/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
+    #[oai(path = "/hotels/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
     async fn list(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -91,34 +91,30 @@ impl Api {
     ///
     /// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
     /// return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
-    #[oai(path = "/properties/:hotel_id/feeds", method = "post", operation_id = "addCalendarFeed")]
+    #[oai(path = "/hotels/:hotel_id/feeds", method = "post", operation_id = "addCalendarFeed")]
     async fn add(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<NewFeed>>,
+        new: Body<NewFeed>,
     ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let new = api_types::read(&new)?;
+        let new = new.0;
         let Dependencies { client, secrets, rule, .. } = &self.shared;
         let feed = self
             .response(feeds::add(client, &caller.call(), secrets, *rule, hotel, new).await.map_err(failed)?);
-        Ok(CreatedUnversioned { location: format!("/v1/properties/{hotel}/feeds/{}", feed.id), value: feed })
+        Ok(CreatedUnversioned { location: format!("/v1/hotels/{hotel}/feeds/{}", feed.id), value: feed })
     }
 
     /// Stop reading a calendar feed
     ///
     /// Its closures end. The reservations that were made of them stay.
-    #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id",
-        method = "delete",
-        operation_id = "deleteCalendarFeed"
-    )]
+    #[oai(path = "/hotels/:hotel_id/feeds/:feed_id", method = "delete", operation_id = "deleteCalendarFeed")]
     async fn remove(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
@@ -133,14 +129,14 @@ impl Api {
     ///
     /// The result is in the list of feeds within some seconds.
     #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id/refresh",
+        path = "/hotels/:hotel_id/feeds/:feed_id/refresh",
         method = "post",
         operation_id = "refreshCalendarFeed"
     )]
     async fn refresh(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,

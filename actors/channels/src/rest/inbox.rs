@@ -22,12 +22,12 @@ struct ChannelMessageResolve {
     /// For `map_room`: that of the problem.
     #[oai(validator(max_length = 100))]
     room_code: Option<String>,
-    /// For `map_room`: the property's room type.
+    /// For `map_room`: the hotel's room type.
     #[oai(validator(max_length = 40))]
     room_type_id: Option<String>,
     /// For `set_rate`: any amount in the portal's currency, such as 100.00.
     channel_price: Option<Money>,
-    /// For `set_rate`: its value in the property's currency.
+    /// For `set_rate`: its value in the hotel's currency.
     hotel_price: Option<Money>,
     /// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
     amounts: Option<ChannelAmounts>,
@@ -89,15 +89,11 @@ impl Api {
     ///
     /// The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
     /// two after the departure.
-    #[oai(
-        path = "/properties/:hotel_id/channel-messages",
-        method = "get",
-        operation_id = "listChannelMessages"
-    )]
+    #[oai(path = "/hotels/:hotel_id/channel-messages", method = "get", operation_id = "listChannelMessages")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only those with this status
         status: Parameter<Option<ChannelMessageStatus>>,
@@ -126,14 +122,14 @@ impl Api {
     /// Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
     /// revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
     #[oai(
-        path = "/properties/:hotel_id/channel-messages/:message_id/resolve",
+        path = "/hotels/:hotel_id/channel-messages/:message_id/resolve",
         method = "post",
         operation_id = "resolveChannelMessage"
     )]
     async fn resolve(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The message
         message_id: Path<String>,

@@ -118,19 +118,15 @@ impl Api {
         self.page(&caller, filter, limit.0, cursor.0).await
     }
 
-    /// Get the security log of a property
+    /// Get the security log of a hotel
     ///
     /// The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
     /// has the names of the actors.
-    #[oai(
-        path = "/properties/:hotel_id/security-log",
-        method = "get",
-        operation_id = "listPropertySecurityEntries"
-    )]
+    #[oai(path = "/hotels/:hotel_id/security-log", method = "get", operation_id = "listHotelSecurityEntries")]
     async fn list_of_hotel(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only entries of this kind
         #[oai(validator(max_length = 64))]

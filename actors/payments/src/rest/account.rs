@@ -1,12 +1,12 @@
 //! A hotel's own Stripe account, and its webhook.
 
-use api_types::{Creation, id_in_path, scope};
+use api_types::{Body, id_in_path, scope};
 use contracts::payments::{
     AccountEvent, BankAccount, GetAccountSecrets, ListBankAccounts, Refusal, RemoveBankAccount,
 };
 use contracts::reservations::GetHotel;
 use domain::HotelId;
-use edge::{ApiError, Caller, Instant, Json, NoContent, SignedIn, Unchecked};
+use edge::{ApiError, Caller, Instant, Json, NoContent, SignedIn};
 use group::{Call, Failure};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
@@ -57,11 +57,11 @@ impl AccountApi {
     /// Get a hotel's Stripe account
     ///
     /// With the address of its webhook and the state of its reconciliation. Secrets are never returned.
-    #[oai(path = "/properties/:hotel_id/stripe-account", method = "get", operation_id = "getStripeAccount")]
+    #[oai(path = "/hotels/:hotel_id/stripe-account", method = "get", operation_id = "getStripeAccount")]
     async fn get(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
         let hotel = self.existing(&caller.call(), &hotel_id).await?;
@@ -73,15 +73,15 @@ impl AccountApi {
     /// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
     /// the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
     /// the response, and send its `webhook_secret` alone.
-    #[oai(path = "/properties/:hotel_id/stripe-account", method = "put", operation_id = "setStripeAccount")]
+    #[oai(path = "/hotels/:hotel_id/stripe-account", method = "put", operation_id = "setStripeAccount")]
     async fn set(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        update: Unchecked<Creation<StripeAccountUpdate>>,
+        update: Body<StripeAccountUpdate>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
-        let update = api_types::read::<StripeAccountUpdate>(&update)?;
+        let update = update.0;
         let call = caller.call();
         let hotel = self.existing(&call, &hotel_id).await?;
         let bank = self.0.settings.bank.as_ref().ok_or_else(|| failed(Failure::Refused(Refusal::NoBank)))?;
@@ -92,15 +92,11 @@ impl AccountApi {
     /// Remove a hotel's Stripe account
     ///
     /// New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
-    #[oai(
-        path = "/properties/:hotel_id/stripe-account",
-        method = "delete",
-        operation_id = "removeStripeAccount"
-    )]
+    #[oai(path = "/hotels/:hotel_id/stripe-account", method = "delete", operation_id = "removeStripeAccount")]
     async fn remove(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), RemoveBankAccount { hotel: id_in_path(&hotel_id)? }).await?;
@@ -119,7 +115,7 @@ impl AccountApi {
     async fn webhook(
         &self,
         caller: Caller,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Stripe's id of the account
         #[oai(validator(max_length = 64))]

@@ -55,7 +55,7 @@ impl Api {
             return Ok(Some(method));
         }
         let hotel = self.call(&call.preliminary(), GetPayment { payment }).await?.hotel;
-        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(pointer, "the payment has no property"))?;
+        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(pointer, "the payment has no hotel"))?;
         code.of(&self.hotel(call, hotel).await?, pointer).map(Some)
     }
 

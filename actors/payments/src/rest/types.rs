@@ -151,7 +151,7 @@ pub struct Payment {
     pub failure: Option<PaymentFailure>,
     /// The action that the guest has to take, while `requires_action`.
     pub next_action: Option<NextAction>,
-    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the hotel's
     /// `payment_methods`.
     pub method: PaymentMethodCode,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.

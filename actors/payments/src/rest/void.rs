@@ -26,7 +26,7 @@ struct PaymentVoid {
 /// Credit that moves to another reservation.
 #[derive(Debug, Clone, Object)]
 struct CreditMove {
-    /// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+    /// The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
     #[oai(validator(max_length = 64))]
     reservation_id: String,
     /// In the payment's currency. By default the payer's credit, as far as the payment reaches.

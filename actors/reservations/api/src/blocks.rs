@@ -1,6 +1,6 @@
 //! Blocks: rooms that are set aside for a group, their pick-ups, and rooming lists.
 
-use api_types::{Creation, Members, Update, scope};
+use api_types::{Body, Members, Update, scope};
 use contracts::reservations::{
     Block, BlockDetails, GetBlock, GetBlockExposure, GetHotel, ListBlockReservations, ListBlocks, PutBlock,
     Refusal, ReleaseBlock, ReplaceBlockLink, RoomNights,
@@ -29,7 +29,7 @@ pub(super) struct Api(pub Shared);
 struct BlockResponse {
     /// Its id.
     id: String,
-    /// The property.
+    /// The hotel.
     hotel_id: String,
     #[oai(flatten)]
     details: Members<BlockDetails>,
@@ -102,30 +102,30 @@ impl Api {
     ///
     /// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
     /// few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
-    #[oai(path = "/properties/:hotel_id/blocks", method = "post", operation_id = "createBlock")]
+    #[oai(path = "/hotels/:hotel_id/blocks", method = "post", operation_id = "createBlock")]
     async fn create(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<BlockDetails>>,
+        new: Body<BlockDetails>,
     ) -> Result<Created<BlockResponse>, ApiError> {
-        let details = input::read::<BlockDetails>(&new.0).map_err(api_types::invalid)?;
+        let details = new.0;
         let hotel = api_types::id_in_path(&hotel_id)?;
         let request = PutBlock { hotel, block: None, expect: None, details, new_company: None };
         let block = self.0.call(&caller.call(), request).await?;
-        let location = format!("/v1/properties/{}/blocks/{}", block.hotel, block.id);
+        let location = format!("/v1/hotels/{}/blocks/{}", block.hotel, block.id);
         Ok(Created::new(location, block.version.into(), self.response(block)))
     }
 
-    /// List the blocks of a property
+    /// List the blocks of a hotel
     ///
     /// By their last check-out, also those that are released or cancelled.
-    #[oai(path = "/properties/:hotel_id/blocks", method = "get", operation_id = "listBlocks")]
+    #[oai(path = "/hotels/:hotel_id/blocks", method = "get", operation_id = "listBlocks")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only those whose last night is this one or a later one
         from: Parameter<Option<edge::Date>>,
@@ -153,11 +153,11 @@ impl Api {
     /// Get a block
     ///
     /// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
-    #[oai(path = "/properties/:hotel_id/blocks/:block_id", method = "get", operation_id = "getBlock")]
+    #[oai(path = "/hotels/:hotel_id/blocks/:block_id", method = "get", operation_id = "getBlock")]
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -169,12 +169,12 @@ impl Api {
     ///
     /// Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
     /// 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
-    #[oai(path = "/properties/:hotel_id/blocks/:block_id", method = "patch", operation_id = "updateBlock")]
+    #[oai(path = "/hotels/:hotel_id/blocks/:block_id", method = "patch", operation_id = "updateBlock")]
     async fn update(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -210,7 +210,7 @@ impl Api {
     ///
     /// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
     #[oai(
-        path = "/properties/:hotel_id/blocks/:block_id/release",
+        path = "/hotels/:hotel_id/blocks/:block_id/release",
         method = "post",
         operation_id = "releaseBlock"
     )]
@@ -218,7 +218,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -232,7 +232,7 @@ impl Api {
     ///
     /// Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
     #[oai(
-        path = "/properties/:hotel_id/blocks/:block_id/replace-link",
+        path = "/hotels/:hotel_id/blocks/:block_id/replace-link",
         method = "post",
         operation_id = "replaceBlockLink"
     )]
@@ -240,7 +240,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -254,14 +254,14 @@ impl Api {
     ///
     /// The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0 without an organiser.
     #[oai(
-        path = "/properties/:hotel_id/blocks/:block_id/exposure",
+        path = "/hotels/:hotel_id/blocks/:block_id/exposure",
         method = "get",
         operation_id = "getBlockExposure"
     )]
     async fn exposure(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -279,14 +279,14 @@ impl Api {
     ///
     /// The oldest first, also cancelled ones, but without holds that have ended.
     #[oai(
-        path = "/properties/:hotel_id/blocks/:block_id/reservations",
+        path = "/hotels/:hotel_id/blocks/:block_id/reservations",
         method = "get",
         operation_id = "listBlockReservations"
     )]
     async fn reservations(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,
@@ -311,14 +311,14 @@ impl Api {
     /// `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
     /// the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
     #[oai(
-        path = "/properties/:hotel_id/blocks/:block_id/rooming-list",
+        path = "/hotels/:hotel_id/blocks/:block_id/rooming-list",
         method = "post",
         operation_id = "importRoomingList"
     )]
     async fn rooming_list(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The block
         block_id: Path<String>,

@@ -35,7 +35,7 @@ enum CashEntryKind {
 struct CashEntryCreate {
     /// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
     kind: CashEntryKind,
-    /// In the currency of the property. For a `count`, all cash in the drawer.
+    /// In the currency of the hotel. For a `count`, all cash in the drawer.
     amount: Money,
     /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
     #[oai(validator(min_length = 1, max_length = 200))]
@@ -62,7 +62,7 @@ struct CashEntry {
     expected_amount: Option<i64>,
     /// The user or client that has handled the cash, if that is known.
     by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     by_name: Option<String>,
     /// The text that staff has given.
     reason: Option<String>,
@@ -110,7 +110,7 @@ struct CashDayMethod {
 struct CashDayPerson {
     /// The user or client, if that is known.
     by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     by_name: Option<String>,
     /// The payments, in minor units.
     received_amount: i64,
@@ -159,11 +159,11 @@ impl Api {
     /// Get a day of the cash book
     ///
     /// The cash in the drawer, the takings by method, and the cash that each person has handled.
-    #[oai(path = "/properties/:hotel_id/cash-book", method = "get", operation_id = "getCashDay")]
+    #[oai(path = "/hotels/:hotel_id/cash-book", method = "get", operation_id = "getCashDay")]
     async fn day(
         &self,
         #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The business date; by default the present one
         #[oai(name = "date")]
@@ -199,11 +199,11 @@ impl Api {
     /// List the entries of the cash book
     ///
     /// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
-    #[oai(path = "/properties/:hotel_id/cash-book/entries", method = "get", operation_id = "listCashEntries")]
+    #[oai(path = "/hotels/:hotel_id/cash-book/entries", method = "get", operation_id = "listCashEntries")]
     async fn list(
         &self,
         #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The business date; by default the present one
         #[oai(name = "date")]
@@ -230,15 +230,11 @@ impl Api {
     ///
     /// It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
     /// balance is the cash that was counted. 422 if more would leave the drawer than it has.
-    #[oai(
-        path = "/properties/:hotel_id/cash-book/entries",
-        method = "post",
-        operation_id = "createCashEntry"
-    )]
+    #[oai(path = "/hotels/:hotel_id/cash-book/entries", method = "post", operation_id = "createCashEntry")]
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Json<CashEntryCreate>,
     ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
@@ -248,7 +244,7 @@ impl Api {
         let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
         let request = RecordCash { hotel, kind: kind.into(), amount, reason };
         let entry = self.0.call(&caller.call(), request).await?;
-        let location = format!("/v1/properties/{hotel}/cash-book/entries/{}", entry.number);
+        let location = format!("/v1/hotels/{hotel}/cash-book/entries/{}", entry.number);
         Ok(CreatedUnversioned { location, value: self.named(&caller, entry).await })
     }
 
@@ -256,14 +252,14 @@ impl Api {
     ///
     /// With the number of its reversal, if it has one.
     #[oai(
-        path = "/properties/:hotel_id/cash-book/entries/:entry_number",
+        path = "/hotels/:hotel_id/cash-book/entries/:entry_number",
         method = "get",
         operation_id = "getCashEntry"
     )]
     async fn entry(
         &self,
         #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The `number` of the entry
         entry_number: Path<u32>,
@@ -284,14 +280,14 @@ impl Api {
     /// For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
     /// nothing. A payment or a refund is corrected on its reservation or company.
     #[oai(
-        path = "/properties/:hotel_id/cash-book/entries/:entry_number/reverse",
+        path = "/hotels/:hotel_id/cash-book/entries/:entry_number/reverse",
         method = "post",
         operation_id = "reverseCashEntry"
     )]
     async fn reverse(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The `number` of the entry
         entry_number: Path<u32>,

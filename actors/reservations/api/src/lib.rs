@@ -7,9 +7,9 @@ mod books;
 mod cash_book;
 mod companies;
 mod front_desk;
+mod hotels;
 mod money;
 mod offers;
-mod properties;
 mod reports;
 mod reservation;
 mod rooms;
@@ -68,21 +68,21 @@ mod problems {
         /// The reservation is not held, or a payment is open.
         NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
         /// The reference is in use.
-        REFERENCE_TAKEN = "reference-taken", "A property with this reference already exists", 409;
+        REFERENCE_TAKEN = "reference-taken", "A hotel with this reference already exists", 409;
         /// The inventory would be less than the rooms held and sold.
         INVENTORY_BELOW_TAKEN = "inventory-below-taken", "The inventory would be below the rooms held and sold", 409;
         /// The check-in day is over or, for the hotel, the stay.
         CANCELLATION_CLOSED = "cancellation-closed", "The reservation can no longer be cancelled", 409;
         /// The rate plan or the date does not allow the change of the stay.
         CHANGE_CLOSED = "change-closed", "The stay can no longer be changed in this way", 409;
-        /// The currency of a property changes only while it has no prices and no reservations in the old one.
-        CURRENCY_IN_USE = "currency-in-use", "The property has prices or reservations in its currency", 409;
+        /// The currency of a hotel changes only while it has no prices and no reservations in the old one.
+        CURRENCY_IN_USE = "currency-in-use", "The hotel has prices or reservations in its currency", 409;
         /// The secret link was replaced or turned off.
         LINK_REPLACED = "link-replaced", "The link is no longer valid", 410;
         /// Test clocks need the sandbox bank.
         SANDBOX_ONLY = "sandbox-only", "Only available with the sandbox bank", 409;
-        /// A property has at most one test clock.
-        TEST_CLOCK_EXISTS = "test-clock-exists", "The property already has a test clock", 409;
+        /// A hotel has at most one test clock.
+        TEST_CLOCK_EXISTS = "test-clock-exists", "The hotel already has a test clock", 409;
         /// A later change of the calendar concerns the same nights.
         CHANGED_LATER = "changed-later", "A later change affects the same nights", 409;
         /// A stay has one review, which cannot be changed.
@@ -103,7 +103,7 @@ mod problems {
         NOT_SPLITTABLE = "not-splittable", "This folio line cannot be split", 409;
         /// The reservation was never confirmed, was cancelled elsewhere, or its stay is over.
         NOT_REINSTATABLE = "not-reinstatable", "This reservation cannot be reinstated", 409;
-        /// The charges, the property or the document do not allow it.
+        /// The charges, the hotel or the document do not allow it.
         NOT_INVOICEABLE = "not-invoiceable", "This invoice or credit note cannot be issued", 409;
     }
 }
@@ -112,8 +112,8 @@ mod problems {
 enum Tag {
     /// Offers and reservations
     Reservations,
-    /// Properties, rates and inventory, for staff
-    Properties,
+    /// Hotels, rates and inventory, for staff
+    Hotels,
     /// Arrivals, departures, bookings and bills, for staff
     #[oai(rename = "Front desk")]
     FrontDesk,
@@ -121,7 +121,7 @@ enum Tag {
     Rooms,
     /// Rooms that are set aside for groups, for staff
     Blocks,
-    /// The guests of a property, for staff
+    /// The guests of a hotel, for staff
     Guests,
     /// Invoices and credit notes
     Invoices,
@@ -134,7 +134,7 @@ enum Tag {
     Reports,
     /// The journal, its balances, and the files for the accountant
     Books,
-    /// All data of a property, to keep or to move to another server
+    /// All data of a hotel, to keep or to move to another server
     Exports,
     /// Test clocks, for simulating the passage of time
     #[oai(rename = "Test clocks")]
@@ -171,11 +171,11 @@ pub fn api(
         reservation::confirm::Api(shared.clone()),
         reservation::find::Api(shared.clone()),
         (reservation::review::Api(shared.clone()), reservation::enquiries::Api(shared.clone())),
-        properties::operations::Api(shared.clone()),
+        hotels::operations::Api(shared.clone()),
         (
-            properties::calendar::Api(shared.clone()),
-            properties::ari::Api(shared.clone()),
-            properties::price_list::Api(shared.clone()),
+            hotels::calendar::Api(shared.clone()),
+            hotels::ari::Api(shared.clone()),
+            hotels::price_list::Api(shared.clone()),
         ),
         (front_desk::check_in_out::Api(shared.clone()), front_desk::stay_lists::Api(shared.clone())),
         (front_desk::staff_bookings::Api(shared.clone()), front_desk::portal::Api(shared.clone())),

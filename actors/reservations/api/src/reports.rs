@@ -2,13 +2,13 @@
 
 mod shapes;
 
-use api_types::{Creation, scope};
+use api_types::{Body, scope};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, AuditTask, CloseLostPeriod, Comparison, GetEmergencyList, GetNightAudit, GetReport, Nights,
     ReviewSurge, SurgeReview,
 };
-use edge::{ApiError, Csv, Json, JsonOrCsv, NoContent, Page, Pdf, SignedIn, Unchecked};
+use edge::{ApiError, Csv, Json, JsonOrCsv, NoContent, Page, Pdf, SignedIn};
 use language::Locale;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
@@ -164,7 +164,7 @@ impl Api {
     /// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
     /// are names such as `rooms_sold`, unless `Accept-Language` names a language.
     #[oai(
-        path = "/properties/:hotel_id/reports/performance",
+        path = "/hotels/:hotel_id/reports/performance",
         method = "get",
         operation_id = "getPerformanceReport"
     )]
@@ -172,7 +172,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         request: &poem::Request,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
@@ -194,13 +194,13 @@ impl Api {
     /// counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
     /// rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
     /// With `Accept: text/csv` it is the one table that `table` names.
-    #[oai(path = "/properties/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
+    #[oai(path = "/hotels/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn summary(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         request: &poem::Request,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
@@ -221,15 +221,11 @@ impl Api {
     /// Get the report of a period as PDF
     ///
     /// The figures of the summary report, for printing.
-    #[oai(
-        path = "/properties/:hotel_id/reports/summary.pdf",
-        method = "get",
-        operation_id = "getReportDocument"
-    )]
+    #[oai(path = "/hotels/:hotel_id/reports/summary.pdf", method = "get", operation_id = "getReportDocument")]
     async fn document(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
@@ -253,19 +249,15 @@ impl Api {
     /// Get the emergency list as PDF
     ///
     /// For working while the server is down: the guests in house, the next departures and the arrivals of the next three days, with
-    /// their rooms, phone numbers and balances, and the state of each room. Set the property's `emergency_list_time` to have it mailed
+    /// their rooms, phone numbers and balances, and the state of each room. Set the hotel's `emergency_list_time` to have it mailed
     /// daily. With the numbers of many guests, it needs a recent sign-in.
-    #[oai(
-        path = "/properties/:hotel_id/emergency-list.pdf",
-        method = "get",
-        operation_id = "getEmergencyList"
-    )]
+    #[oai(path = "/hotels/:hotel_id/emergency-list.pdf", method = "get", operation_id = "getEmergencyList")]
     async fn emergency_list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        /// The language of the document. By default the property's
+        /// The language of the document. By default the hotel's
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Pdf, ApiError> {
@@ -278,13 +270,13 @@ impl Api {
 
     /// Get the night audit
     ///
-    /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
+    /// A business day ends by itself, at the hotel's `day_end_time`. This lists the decisions that are left: guests who have neither
     /// arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
-    #[oai(path = "/properties/:hotel_id/night-audit", method = "get", operation_id = "getNightAudit")]
+    #[oai(path = "/hotels/:hotel_id/night-audit", method = "get", operation_id = "getNightAudit")]
     async fn night_audit(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<NightAudit>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
@@ -295,15 +287,15 @@ impl Api {
     ///
     /// Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
     /// `reinstateReservation` takes it back. Reservations that are not in that list, for example because they were paid since, stay as they are.
-    #[oai(path = "/properties/:hotel_id/surge/review", method = "post", operation_id = "reviewSurge")]
+    #[oai(path = "/hotels/:hotel_id/surge/review", method = "post", operation_id = "reviewSurge")]
     async fn review_surge(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        review: Unchecked<Creation<SurgeReview>>,
+        review: Body<SurgeReview>,
     ) -> Result<NoContent, ApiError> {
-        let review = api_types::read(&review)?;
+        let review = review.0;
         let hotel = api_types::id_in_path(&hotel_id)?;
         self.0.call(&caller.call(), ReviewSurge { hotel, review }).await?;
         Ok(NoContent)
@@ -313,15 +305,11 @@ impl Api {
     ///
     /// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
     /// for good. Without a lost period it changes nothing.
-    #[oai(
-        path = "/properties/:hotel_id/lost-period/close",
-        method = "post",
-        operation_id = "closeLostPeriod"
-    )]
+    #[oai(path = "/hotels/:hotel_id/lost-period/close", method = "post", operation_id = "closeLostPeriod")]
     async fn close_lost_period(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
@@ -334,11 +322,11 @@ impl Api {
     async fn read(
         &self,
         caller: &SignedIn,
-        property: &str,
+        hotel_id: &str,
         from: edge::Date,
         to: edge::Date,
     ) -> Result<Comparison, ApiError> {
-        let hotel = api_types::id_in_path(property)?;
+        let hotel = api_types::id_in_path(hotel_id)?;
         let call = caller.call();
         let nights = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
         self.0.call(&call, GetReport { hotel, nights }).await

@@ -18,14 +18,14 @@ struct SaleCreate {
     /// The items that are sold.
     #[oai(validator(min_items = 1, max_items = 50))]
     lines: Vec<SaleLineCreate>,
-    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
     method: PaymentMethodCode,
 }
 
 /// An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
 #[derive(Object)]
 struct SaleLineCreate {
-    /// One of the property's articles or extras, at its present price and with its tax.
+    /// One of the hotel's articles or extras, at its present price and with its tax.
     #[oai(validator(max_length = 40))]
     extra_id: Option<String>,
     /// The text on the receipt. An erasure keeps it, so it must not name a guest.
@@ -37,7 +37,7 @@ struct SaleLineCreate {
     /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     unit_amount: Option<i64>,
-    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
     #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
     tax_percent: Option<f64>,
 }
@@ -162,11 +162,11 @@ impl Api {
     /// List the sales without a booking
     ///
     /// The latest first, including those that were reversed.
-    #[oai(path = "/properties/:hotel_id/sales", method = "get", operation_id = "listSales")]
+    #[oai(path = "/hotels/:hotel_id/sales", method = "get", operation_id = "listSales")]
     async fn list(
         &self,
         #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -182,13 +182,13 @@ impl Api {
 
     /// Record a sale without a booking
     ///
-    /// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
+    /// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the hotel's `cash_step_amount`, and
     /// goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
-    #[oai(path = "/properties/:hotel_id/sales", method = "post", operation_id = "createSale")]
+    #[oai(path = "/hotels/:hotel_id/sales", method = "post", operation_id = "createSale")]
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Json<SaleCreate>,
     ) -> Result<CreatedUnversioned<Sale>, ApiError> {
@@ -198,18 +198,18 @@ impl Api {
         let lines = lines.collect::<Result<Vec<_>, _>>()?;
         let method = method.of(&self.0.hotel(&caller.call(), hotel).await?, "/method")?;
         let sale = self.0.call(&caller.call(), RecordSale { hotel, lines, method }).await?;
-        let location = format!("/v1/properties/{hotel}/sales/{}", sale.number);
+        let location = format!("/v1/hotels/{hotel}/sales/{}", sale.number);
         Ok(CreatedUnversioned { location, value: sale.into() })
     }
 
     /// Get a sale without a booking
     ///
     /// With its lines and taxes, from which a till can print a receipt.
-    #[oai(path = "/properties/:hotel_id/sales/:sale_number", method = "get", operation_id = "getSale")]
+    #[oai(path = "/hotels/:hotel_id/sales/:sale_number", method = "get", operation_id = "getSale")]
     async fn sale(
         &self,
         #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The `number` of the sale
         sale_number: Path<u32>,
@@ -223,14 +223,14 @@ impl Api {
     /// Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
     /// nothing.
     #[oai(
-        path = "/properties/:hotel_id/sales/:sale_number/reverse",
+        path = "/hotels/:hotel_id/sales/:sale_number/reverse",
         method = "post",
         operation_id = "reverseSale"
     )]
     async fn reverse(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The `number` of the sale
         sale_number: Path<u32>,

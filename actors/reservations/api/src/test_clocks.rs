@@ -1,4 +1,4 @@
-//! Operations on test clocks, for staff of stores with the sandbox bank. A property has at most one, so its id is the property's.
+//! Operations on test clocks, for staff of stores with the sandbox bank. A hotel has at most one, so its id is the hotel's.
 
 use api_types::scope;
 use contracts::reservations::{
@@ -15,12 +15,12 @@ use super::{Shared, Tag, problem, problems};
 
 pub(super) struct Api(pub Shared);
 
-/// The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+/// The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
 #[derive(Debug, Clone, Object)]
 struct TestClock {
-    /// The property.
+    /// The hotel.
     hotel_id: String,
-    /// The time at the property.
+    /// The time at the hotel.
     now: edge::Instant,
     /// When it was created, by the server's time.
     created_at: edge::Instant,
@@ -36,7 +36,7 @@ impl From<contracts::reservations::TestClock> for TestClock {
 /// A test clock to create.
 #[derive(Debug, Object)]
 struct TestClockCreate {
-    /// The property.
+    /// The hotel.
     #[oai(validator(max_length = 64))]
     hotel_id: String,
     /// Advances the clock to this time at once. If omitted, it shows the server's time.
@@ -54,9 +54,9 @@ struct TestClockAdvance {
 impl Api {
     /// Create a test clock
     ///
-    /// From then on the property has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
-    /// and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
-    /// bank, `test-clock-exists` if the property has one.
+    /// From then on the hotel has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
+    /// and events follow it; other hotels, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
+    /// bank, `test-clock-exists` if the hotel has one.
     #[oai(path = "/test-clocks", method = "post", operation_id = "createTestClock")]
     async fn create(
         &self,
@@ -79,9 +79,9 @@ impl Api {
         Ok(CreatedUnversioned { location: format!("/v1/test-clocks/{hotel}"), value: clock.into() })
     }
 
-    /// List the test clocks of the properties that you manage
+    /// List the test clocks of the hotels that you manage
     ///
-    /// Sorted by the property's id.
+    /// Sorted by the hotel's id.
     #[oai(path = "/test-clocks", method = "get", operation_id = "listTestClocks")]
     async fn list(
         &self,
@@ -100,14 +100,14 @@ impl Api {
         Ok(Json(Page { unreachable: pages.missing, ..page.map(TestClock::from) }))
     }
 
-    /// Get the test clock of a property
+    /// Get the test clock of a hotel
     ///
-    /// Returns the present time at the property.
+    /// Returns the present time at the hotel.
     #[oai(path = "/test-clocks/:hotel_id", method = "get", operation_id = "getTestClock")]
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<TestClock>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
@@ -116,13 +116,13 @@ impl Api {
 
     /// Delete a test clock
     ///
-    /// The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
+    /// The hotel is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
     /// reservations stay, with times that may be in the future.
     #[oai(path = "/test-clocks/:hotel_id", method = "delete", operation_id = "deleteTestClock")]
     async fn delete(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
@@ -139,7 +139,7 @@ impl Api {
     async fn advance(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         advance: Json<TestClockAdvance>,
     ) -> Result<Json<TestClock>, ApiError> {

@@ -31,7 +31,7 @@ pub(crate) fn get_key(
     access::require(caller, request.hotel, scope::FEEDS_READ)?;
     let room = view.get(&ROOMS, &(request.hotel, request.room)).ok_or(Refusal::NoSuchRoom)?;
     let key = service.links.tag(&key_parts(&room).each_ref().map(String::as_str));
-    Ok(FeedKey { path: format!("/v1/properties/{}/rooms/{}/calendar.ics?key={key}", room.hotel, room.id) })
+    Ok(FeedKey { path: format!("/v1/hotels/{}/rooms/{}/calendar.ics?key={key}", room.hotel, room.id) })
 }
 
 fn key_parts(room: &Room) -> [String; 2] {

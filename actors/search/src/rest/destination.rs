@@ -24,7 +24,7 @@ pub enum DestinationKind {
 pub struct Destination {
     /// The kind.
     pub kind: DestinationKind,
-    /// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    /// The id. Pass that of a city or a region as `city` to `GET /v1/search/hotels`.
     pub id: String,
     /// The name.
     pub name: String,

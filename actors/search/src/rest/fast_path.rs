@@ -1,4 +1,4 @@
-//! The fast path of `listHotels`, for searches with dates.
+//! The fast path of `searchHotels`, for searches with dates.
 
 use contracts::reservations::default_guests;
 use contracts::search::{CityName, FindHotels, Sort};
@@ -7,8 +7,8 @@ use poem_openapi::types::ParseFromParameter;
 
 use super::{Order, Shared};
 
-/// The path of `listHotels`.
-pub const LIST_HOTELS: &str = "/v1/hotels";
+/// The path of `searchHotels`.
+pub const LIST_HOTELS: &str = "/v1/search/hotels";
 
 /// The most characters of the name of a city.
 const CITY_CHARS_MAX: usize = 120;
@@ -18,7 +18,7 @@ pub fn fast_path(client: group::Client, cursors: Cursors) -> impl edge::FastPath
     Shared { client, cursors }
 }
 
-/// The parameters of `listHotels`, except the rare ones.
+/// The parameters of `searchHotels`, except the rare ones.
 #[derive(Default)]
 struct Parameters {
     city: Option<CityName>,

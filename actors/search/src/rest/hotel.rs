@@ -10,7 +10,7 @@ use super::list::{kilometres, rating};
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Object)]
 #[oai(skip_serializing_if_is_none)]
-pub struct Hotel {
+pub struct HotelProfile {
     /// The id.
     pub id: String,
     /// The name.
@@ -112,7 +112,7 @@ pub struct RatePlan {
     pub meal_plan: Option<api_types::MealPlan>,
 }
 
-impl From<HotelDetails> for Hotel {
+impl From<HotelDetails> for HotelProfile {
     fn from(details: HotelDetails) -> Self {
         let profile = details.profile;
         Self {

@@ -30,7 +30,7 @@ use self::suggestions::Suggestions;
 pub use city::{City, CityMatch, CityMatchKind};
 pub use destination::{Destination, DestinationKind};
 pub use fast_path::{LIST_HOTELS, fast_path};
-pub use hotel::Hotel;
+pub use hotel::HotelProfile;
 pub(crate) use list::{CheapestOffer, OtherRoom, kilometres, rating};
 pub use list::{HotelItem, HotelList};
 pub use photos::{PhotosApi, UPLOAD_BYTES_MAX, UPLOAD_PATH};
@@ -48,7 +48,7 @@ enum Tag {
     Search,
     /// Reviews of hotels by their guests
     Reviews,
-    /// The photos of properties.
+    /// The photos of hotels.
     Photos,
 }
 
@@ -125,7 +125,7 @@ impl Shared {
         limit: Limit,
         cursor: Option<Cursor>,
     ) -> Result<String, ApiError> {
-        let list = self.cursors.list(&("listHotels", &search));
+        let list = self.cursors.list(&("searchHotels", &search));
         search.limit = limit.get() as u8;
         search.after = list.decode::<Position>(cursor)?;
         let mut page = self.call(caller, ListHotels { search, count }).await?;
@@ -199,7 +199,7 @@ impl Api {
     /// With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
     /// mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
     /// night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
-    #[oai(path = "/hotels", method = "get", operation_id = "listHotels")]
+    #[oai(path = "/search/hotels", method = "get", operation_id = "searchHotels")]
     #[allow(clippy::too_many_arguments)] // One argument for each query parameter.
     async fn hotels(
         &self,
@@ -283,15 +283,15 @@ impl Api {
     /// Get a hotel
     ///
     /// Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
-    #[oai(path = "/hotels/:hotel_id", method = "get", operation_id = "getHotel")]
+    #[oai(path = "/search/hotels/:hotel_id", method = "get", operation_id = "getHotelProfile")]
     async fn hotel(
         &self,
         caller: Caller,
         /// The id of the hotel
         hotel_id: Path<String>,
-    ) -> Result<WithETag<Hotel>, ApiError> {
+    ) -> Result<WithETag<HotelProfile>, ApiError> {
         let id: HotelId = api_types::id_in_path(&hotel_id)?;
-        let hotel = Hotel::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
+        let hotel = HotelProfile::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
         Ok(WithETag { etag: ETag::of_bytes(hotel.to_json_string().as_bytes()), value: hotel })
     }
 }
@@ -381,8 +381,8 @@ mod tests {
         for path in [
             "/v1/cities",
             "/v1/destinations",
-            "/v1/hotels",
-            "/v1/hotels/{hotel_id}",
+            "/v1/search/hotels",
+            "/v1/search/hotels/{hotel_id}",
             "/v1/hotels/{hotel_id}/prices",
         ] {
             assert!(document["paths"][path]["get"]["operationId"].is_string(), "{path}");

@@ -1,4 +1,4 @@
-//! Operations on the photos of properties, for their staff.
+//! Operations on the photos of hotels, for their staff.
 
 use api_types::{Bounded, expected_version, scope};
 use contracts::reservations::{self, GetManagedHotel};
@@ -20,7 +20,7 @@ use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
 use super::{Tag, problem};
 
 /// The path of uploads, whose bodies may be larger than others.
-pub const UPLOAD_PATH: &str = "/v1/properties/:hotel_id/photos";
+pub const UPLOAD_PATH: &str = "/v1/hotels/:hotel_id/photos";
 /// The largest body of an upload, in bytes: the file in base 64, and the description.
 pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 
@@ -33,7 +33,7 @@ pub struct PhotosApi {
 
 /// A photo that staff has uploaded.
 #[derive(Debug, Clone, Object)]
-pub(super) struct PropertyPhoto {
+pub(super) struct HotelPhoto {
     /// Its id.
     pub id: String,
     /// The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
@@ -45,16 +45,16 @@ pub(super) struct PropertyPhoto {
     pub width: u32,
     /// The height of the largest file, in pixels.
     pub height: u32,
-    /// The room type that it shows. Omitted for a photo of the property as a whole.
+    /// The room type that it shows. Omitted for a photo of the hotel as a whole.
     #[oai(skip_serializing_if_is_none)]
     pub room_type_id: Option<String>,
-    /// Whether it is the logo of the property.
+    /// Whether it is the logo of the hotel.
     pub logo: bool,
 }
 
 /// A photo to add.
 #[derive(Debug, Clone, Object)]
-pub(super) struct PropertyPhotoCreate {
+pub(super) struct HotelPhotoCreate {
     /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
     /// megapixels, and other files 50.
     #[oai(validator(min_length = 4, max_length = 34952536))]
@@ -62,7 +62,7 @@ pub(super) struct PropertyPhotoCreate {
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[oai(default)]
     pub alt_text: Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>,
-    /// The room type that it shows. Without it, it shows the property as a whole.
+    /// The room type that it shows. Without it, it shows the hotel as a whole.
     #[oai(validator(max_length = 30))]
     pub room_type_id: Option<String>,
     /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
@@ -72,18 +72,18 @@ pub(super) struct PropertyPhotoCreate {
 
 /// Changes to a photo. Absent fields are unchanged.
 #[derive(Debug, Clone, Object)]
-pub(super) struct PropertyPhotoUpdate {
+pub(super) struct HotelPhotoUpdate {
     /// A description of the photo, for guests who cannot see it.
     pub alt_text: Option<Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>>,
-    /// The place among the photos of the property, from 1. Lists show the first photo.
+    /// The place among the photos of the hotel, from 1. Lists show the first photo.
     #[oai(validator(minimum(value = "1"), maximum(value = "61")))]
     pub position: Option<u8>,
-    /// The room type that it shows; null for the property as a whole.
+    /// The room type that it shows; null for the hotel as a whole.
     #[oai(nullable, validator(max_length = 30))]
     pub room_type_id: MaybeUndefined<String>,
 }
 
-impl From<Photo> for PropertyPhoto {
+impl From<Photo> for HotelPhoto {
     fn from(photo: Photo) -> Self {
         Self {
             id: photo.id.to_string(),
@@ -132,46 +132,45 @@ fn subject(room_type_id: Option<String>) -> Result<PhotoSubject, ApiError> {
 /// One of the photos, as it is stored now.
 fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
-    photo.ok_or_else(|| ApiError::not_found("The property has no such photo."))
+    photo.ok_or_else(|| ApiError::not_found("The hotel has no such photo."))
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Photos")]
 impl PhotosApi {
-    /// List the photos of a property
+    /// List the photos of a hotel
     ///
-    /// In their order, without those of other servers, which the property names itself.
-    #[oai(path = "/properties/:hotel_id/photos", method = "get", operation_id = "listPropertyPhotos")]
+    /// In their order, without those of other servers, which the hotel names itself.
+    #[oai(path = "/hotels/:hotel_id/photos", method = "get", operation_id = "listPhotos")]
     async fn list(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
-    ) -> Result<Json<Page<PropertyPhoto>>, ApiError> {
+    ) -> Result<Json<Page<HotelPhoto>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
-        Ok(Json(paging.page(&self.cursors, limit.0, photos, |photo| photo.id)?.map(PropertyPhoto::from)))
+        Ok(Json(paging.page(&self.cursors, limit.0, photos, |photo| photo.id)?.map(HotelPhoto::from)))
     }
 
-    /// Add a photo to a property
+    /// Add a photo to a hotel
     ///
-    /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
+    /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel has at
     /// most 60 photos, with those of its room types. A file is not added twice for the same place.
-    #[oai(path = "/properties/:hotel_id/photos", method = "post", operation_id = "createPropertyPhoto")]
+    #[oai(path = "/hotels/:hotel_id/photos", method = "post", operation_id = "createPhoto")]
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unread<PropertyPhotoCreate>,
-    ) -> Result<Created<PropertyPhoto>, ApiError> {
+        new: Unread<HotelPhotoCreate>,
+    ) -> Result<Created<HotelPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
-        let PropertyPhotoCreate { image, alt_text: Bounded(alt_text), room_type_id, logo } =
-            new.read().await?;
+        let HotelPhotoCreate { image, alt_text: Bounded(alt_text), room_type_id, logo } = new.read().await?;
         if logo && room_type_id.is_some() {
             return Err(ApiError::unprocessable("/room_type_id", "must be absent for a logo"));
         }
@@ -184,22 +183,22 @@ impl PhotosApi {
         let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
             ApiError::unprocessable("/image", wording::words(language::Locale::DEFAULT, &error.code()))
         })?;
-        let location = format!("/v1/properties/{hotel}/photos/{}", photo.id);
+        let location = format!("/v1/hotels/{hotel}/photos/{}", photo.id);
         Ok(Created::new(location, photo.version.into(), photo.into()))
     }
 
     /// Get a photo
     ///
     /// Its description and its size. The file is at `path`.
-    #[oai(path = "/properties/:hotel_id/photos/:photo_id", method = "get", operation_id = "getPropertyPhoto")]
+    #[oai(path = "/hotels/:hotel_id/photos/:photo_id", method = "get", operation_id = "getPhoto")]
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
-    ) -> Result<WithETag<PropertyPhoto>, ApiError> {
+    ) -> Result<WithETag<HotelPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         let id = api_types::id_in_path(&photo_id)?;
@@ -209,26 +208,22 @@ impl PhotosApi {
 
     /// Change a photo
     ///
-    /// Its description, its room type, or its place among the photos of the property.
-    #[oai(
-        path = "/properties/:hotel_id/photos/:photo_id",
-        method = "patch",
-        operation_id = "updatePropertyPhoto"
-    )]
+    /// Its description, its room type, or its place among the photos of the hotel.
+    #[oai(path = "/hotels/:hotel_id/photos/:photo_id", method = "patch", operation_id = "updatePhoto")]
     async fn update(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
-        change: MergePatch<PropertyPhotoUpdate>,
-    ) -> Result<WithETag<PropertyPhoto>, ApiError> {
+        change: MergePatch<HotelPhotoUpdate>,
+    ) -> Result<WithETag<HotelPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let PropertyPhotoUpdate { alt_text, position, room_type_id } = change.0;
+        let HotelPhotoUpdate { alt_text, position, room_type_id } = change.0;
         let subject = (!room_type_id.is_undefined()).then(|| subject(room_type_id.take())).transpose()?;
         let alt_text = alt_text.map(|text| text.0);
         let request = UpdatePhoto { hotel, photo, alt_text, position, expect, subject };
@@ -239,16 +234,12 @@ impl PhotosApi {
     /// Remove a photo
     ///
     /// Its files are deleted as well.
-    #[oai(
-        path = "/properties/:hotel_id/photos/:photo_id",
-        method = "delete",
-        operation_id = "deletePropertyPhoto"
-    )]
+    #[oai(path = "/hotels/:hotel_id/photos/:photo_id", method = "delete", operation_id = "deletePhoto")]
     async fn delete(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,

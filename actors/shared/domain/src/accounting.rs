@@ -47,15 +47,15 @@ const OTHER: [u32; 2] = [4900, 6300];
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Accounting {
     /// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
-    /// in the CSV files of German properties, which then use SKR 03. With a chart, a property outside Germany is offered DATEV too.
+    /// in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
     pub chart: Option<ChartOfAccounts>,
-    /// The property's own numbers.
+    /// The hotel's own numbers.
     #[input(List<AccountNumber, 0, { Accounting::NUMBERS_MAX }>, default)]
     pub account_numbers: Vec<AccountNumber>,
     /// The number of the tax adviser at DATEV (Beraternummer).
     #[input(Int<1_001, 9_999_999>, default = 1_001)]
     pub consultant_number: u32,
-    /// The number of the property at the tax adviser (Mandantennummer).
+    /// The number of the hotel at the tax adviser (Mandantennummer).
     #[input(Int<1, 99_999>, default = 1)]
     pub client_number: u32,
     /// The month with which the fiscal year begins; 1 is January.

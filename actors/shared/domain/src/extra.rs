@@ -13,7 +13,7 @@ pub struct Extra {
     /// Its id. Send it again with a new name. Absent: that of the stored item with the same name, or else a new one.
     #[input(sparse, fixed, shown)]
     pub id: ExtraId,
-    /// The name that guests see; unique within the property.
+    /// The name that guests see; unique within the hotel.
     #[input(Name)]
     pub name: String,
     /// The price of one, in minor units.
@@ -24,7 +24,7 @@ pub struct Extra {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[input(Option<Int<1, 1_000>>, name = "max_quantity")]
     pub quantity_max: Option<u32>,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[input(Option<Via<ExtraTaxRule>>)]
     pub tax: Option<ExtraTax>,
     /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
@@ -43,13 +43,13 @@ pub struct Article {
     /// same name, or else a new one.
     #[input(sparse, fixed, shown)]
     pub id: ExtraId,
-    /// The name on bills; unique among the property's articles and extras.
+    /// The name on bills; unique among the hotel's articles and extras.
     #[input(Name)]
     pub name: String,
     /// The price of one, in minor units.
     #[input(Amount)]
     pub amount: i64,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[input(Option<Via<ExtraTaxRule>>)]
     pub tax: Option<ExtraTax>,
     /// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted

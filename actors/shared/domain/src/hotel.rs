@@ -28,7 +28,7 @@ pub struct Hotel {
     /// Its id, which follows from the reference.
     #[input(read_only)]
     pub id: HotelId,
-    /// Your own reference of the property.
+    /// Your own reference of the hotel.
     #[input(Reference, fixed)]
     pub reference: String,
     /// The name that guests see.
@@ -174,14 +174,14 @@ pub struct Hotel {
     /// `email` while it is set, needs `reservations:read`. Only its staff is shown it.
     #[input(kept)]
     pub emergency_list_time: Option<TimeOfDay>,
-    /// The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
+    /// The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
     /// `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
     /// security log. A change of the country clears the list. Omitted if it is empty.
     #[input(List<FiscalFeature, 0, 2>, sparse, kept)]
     pub acknowledged_uncertified: Vec<FiscalFeature>,
 }
 
-/// Whether a property records payments in cash: `on` or `off`.
+/// Whether a hotel records payments in cash: `on` or `off`.
 ///
 /// Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -287,7 +287,7 @@ pub struct RoomType {
     /// Its id. It is derived at creation from the reference or the name, and does not change with them.
     #[input(read_only)]
     pub id: RoomTypeId,
-    /// The name that guests see; unique within the property.
+    /// The name that guests see; unique within the hotel.
     #[input(Name)]
     pub name: String,
     /// The maximum number of guests in one room.
@@ -304,7 +304,7 @@ pub struct RoomType {
     /// Whether it is sold.
     #[input(default = true)]
     pub active: bool,
-    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
+    /// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
     #[input(Option<Reference>)]
     pub reference: Option<String>,
     /// So many children under 2 in a room do not count towards `sleeps`.
@@ -371,10 +371,10 @@ pub struct RatePlan {
     pub rules: PriceRules,
     #[input(skip)]
     pub payment: PaymentTerms,
-    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    /// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
     #[input(Option<Name>)]
     pub cancellation_policy: Option<String>,
-    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
     #[input(Option<Name>, kept)]
     pub payment_terms: Option<String>,
     /// Whether only the companies and blocks that name it can book it. Absent: it is public.

@@ -33,7 +33,7 @@ pub struct Invoicing {
     #[input(Option<Text<1, 500>>)]
     pub footer: Option<String>,
     /// Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
-    /// an entry in the property's `acknowledged_uncertified`.
+    /// an entry in the hotel's `acknowledged_uncertified`.
     #[input(sparse)]
     pub disabled: bool,
 }

@@ -7,8 +7,8 @@ use crate::Hotel;
 use crate::input::BaseLanguage;
 use crate::text::{base_language, is_blank};
 
-/// The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
-/// the one in the property's language.
+/// The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+/// the one in the hotel's language.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct MailTexts {
     /// The language of the texts (ISO 639-1).

@@ -16,7 +16,7 @@ const TEXT_BYTES_MAX: usize = 48;
 const RESERVED: [&str; 6] =
     ["card", "cash", "card_terminal", "bank_transfer", "moved_credit", "paid_elsewhere"];
 
-/// A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+/// A payment method that the hotel takes beside `cash`, `card_terminal` and `bank_transfer`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct NamedMethod {
     /// Its code in payments, and part of the name of its account in the journal: a small letter, then also digits and `_`. Send it again with a

@@ -67,7 +67,7 @@ pub struct SeasonalAmount {
     /// The price of a room for a night, in minor units.
     #[input(Amount)]
     pub amount: i64,
-    /// The name of one of the property's `seasons`, in place of dates and weekdays.
+    /// The name of one of the hotel's `seasons`, in place of dates and weekdays.
     #[input(Option<Name>)]
     pub season: Option<String>,
 }

@@ -45,7 +45,7 @@ impl Percent {
 /// A tax or service charge that is a percentage of the price.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TaxRule {
-    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+    /// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
     /// Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
     #[input(TaxId, sparse)]
     pub id: String,

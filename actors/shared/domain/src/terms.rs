@@ -9,7 +9,7 @@ use crate::input::{CancellationRule, Name, PaymentRule};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 #[input(name = "NamedCancellationRule")]
 pub struct CancellationPolicy {
-    /// Unique within the property. Guests do not see it.
+    /// Unique within the hotel. Guests do not see it.
     #[input(Name)]
     pub name: String,
     /// The terms.
@@ -21,7 +21,7 @@ pub struct CancellationPolicy {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 #[input(name = "NamedPaymentRule")]
 pub struct NamedPaymentTerms {
-    /// Unique within the property. Guests do not see it.
+    /// Unique within the hotel. Guests do not see it.
     #[input(Name)]
     pub name: String,
     /// The terms.

@@ -14,7 +14,7 @@ pub const TOURIST_TAXES_MAX: usize = 20;
 /// A tax with an amount for each person and night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TouristTax {
-    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+    /// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name.
     /// Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
     #[input(TaxId, sparse)]
     pub id: String,

@@ -12,7 +12,7 @@ use crate::{PersonalData, Records, Result};
 pub(crate) struct ExportedEnquiry {
     /// `enq_…`
     id: String,
-    /// The property
+    /// The hotel
     hotel_id: String,
     #[oai(flatten)]
     details: api_types::Members<EnquiryDetails>,

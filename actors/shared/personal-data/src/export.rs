@@ -26,11 +26,11 @@ use crate::{PersonalData, Records, Result};
 pub struct Export {
     /// The account with this address. Absent for the managers of hotels
     account: Option<ExportedAccount>,
-    /// The properties to whose staff the address is invited
+    /// The hotels to whose staff the address is invited
     invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
     is_pending_address: bool,
-    /// The person's records at properties
+    /// The person's records at hotels
     guest_records: Vec<ExportedGuest>,
     /// The reservations with this address, and those that the account or the guest has made, the oldest first
     reservations: Vec<ExportedReservation>,
@@ -51,7 +51,7 @@ pub struct Export {
 /// A message from a portal in an export.
 #[derive(Object)]
 struct ExportedMessage {
-    /// The property
+    /// The hotel
     hotel_id: String,
     /// The message
     channel_message: ChannelMessage,
@@ -89,7 +89,7 @@ struct ExportedAccount {
 struct ExportedGuest {
     /// `gst_…`
     id: String,
-    /// The property
+    /// The hotel
     hotel_id: String,
     /// The name, and the ways to reach the guest
     contact_details: api_types::Schema<ContactDetails>,

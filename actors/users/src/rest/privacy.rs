@@ -25,7 +25,7 @@ struct PrivacyRequest {
     /// The email address, regardless of case
     #[oai(validator(min_length = 3, max_length = 254))]
     email: Option<String>,
-    /// The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+    /// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
     /// others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
     #[oai(validator(max_length = 64))]
     guest_id: Option<String>,
@@ -69,8 +69,8 @@ impl PrivacyApi {
 
     /// Export a person's data
     ///
-    /// Managers get the person's guest records and reservations at their properties, with payments and reviews. Administrators get those
-    /// of all properties, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
+    /// Managers get the person's guest records and reservations at their hotels, with payments and reviews. Administrators get those
+    /// of all hotels, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
     /// people use an address, the request needs `name` or `all`.
     #[oai(path = "/privacy/exports", method = "post", operation_id = "exportPersonalData")]
     async fn export(

@@ -1,13 +1,13 @@
 //! Operations on the staff of a hotel.
 
-use api_types::{Creation, Schema, scope};
+use api_types::{Body, Schema, scope};
 use contracts::HotelRole;
 use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName,
     SetStaffRole, check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn, Unchecked};
+use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn};
 use group::Client;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
@@ -31,7 +31,7 @@ struct StaffMemberUpdate {
 struct StaffMember {
     /// The user
     user_id: String,
-    /// The name that the property keeps
+    /// The name that the hotel keeps
     name: String,
     /// The email address
     email: String,
@@ -41,7 +41,7 @@ struct StaffMember {
     role: Schema<HotelRole>,
 }
 
-/// The name that a property keeps for a colleague.
+/// The name that a hotel keeps for a colleague.
 #[derive(Debug, Clone, Object)]
 struct StaffName {
     /// The user, as in the member `by` of postings
@@ -58,7 +58,7 @@ struct StaffNameCreate {
     name: String,
 }
 
-/// An invitation to the staff of a property.
+/// An invitation to the staff of a hotel.
 #[derive(Debug, Clone, Object)]
 struct Invitation {
     /// The email address
@@ -69,10 +69,10 @@ struct Invitation {
     role: Schema<HotelRole>,
 }
 
-/// The staff of a property.
+/// The staff of a hotel.
 #[derive(Debug, Clone, Object)]
 struct Staff {
-    /// By name, without administrators and the staff of all properties
+    /// By name, without administrators and the staff of all hotels
     members: Vec<StaffMember>,
     /// Invitations that are not accepted yet
     invitations: Vec<Invitation>,
@@ -82,14 +82,14 @@ struct Staff {
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
 impl StaffApi {
-    /// Get the staff of a property
+    /// Get the staff of a hotel
     ///
-    /// For managers of the property and administrators.
-    #[oai(path = "/properties/:hotel_id/staff", method = "get", operation_id = "getStaff")]
+    /// For managers of the hotel and administrators.
+    #[oai(path = "/hotels/:hotel_id/staff", method = "get", operation_id = "getStaff")]
     async fn list(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<Staff>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
@@ -117,19 +117,19 @@ impl StaffApi {
         }))
     }
 
-    /// Invite somebody to the staff of a property
+    /// Invite somebody to the staff of a hotel
     ///
     /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
-    #[oai(path = "/properties/:hotel_id/invitations", method = "post", operation_id = "inviteStaff")]
+    #[oai(path = "/hotels/:hotel_id/invitations", method = "post", operation_id = "inviteStaff")]
     async fn invite(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<NewInvitation>>,
+        new: Body<NewInvitation>,
     ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let NewInvitation { email, role } = api_types::read(&new)?;
+        let NewInvitation { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.clone(), role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
@@ -137,7 +137,7 @@ impl StaffApi {
         let sent = staff.invitations.into_iter().find(|sent| domain::email::key(&sent.email) == key);
         // A retry can come after the invitation was accepted or revoked. It has then expired.
         let expires_at = sent.map_or_else(protocol::Timestamp::wall_clock, |sent| sent.expires_at).into();
-        let location = format!("/v1/properties/{hotel}/invitations/{}", edge::path_segment(&email));
+        let location = format!("/v1/hotels/{hotel}/invitations/{}", edge::path_segment(&email));
         let value = Invitation { email, expires_at, role: role.into() };
         Ok(edge::CreatedUnversioned { location, value })
     }
@@ -160,15 +160,11 @@ impl StaffApi {
     /// Remove a member of staff
     ///
     /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
-    #[oai(
-        path = "/properties/:hotel_id/staff/:user_id",
-        method = "delete",
-        operation_id = "removeStaffMember"
-    )]
+    #[oai(path = "/hotels/:hotel_id/staff/:user_id", method = "delete", operation_id = "removeStaffMember")]
     async fn remove(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
@@ -182,15 +178,11 @@ impl StaffApi {
     /// Change the role of a member of staff
     ///
     /// The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
-    #[oai(
-        path = "/properties/:hotel_id/staff/:user_id",
-        method = "patch",
-        operation_id = "updateStaffMember"
-    )]
+    #[oai(path = "/hotels/:hotel_id/staff/:user_id", method = "patch", operation_id = "updateStaffMember")]
     async fn update(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
@@ -205,14 +197,14 @@ impl StaffApi {
 
     /// Set the name of a colleague
     ///
-    /// All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
+    /// All postings of this user at the hotel show it. It begins as the name of the account, does not follow changes of the account,
     /// and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
     /// A name that a colleague has gets a number, as in `Ada King(2)`.
-    #[oai(path = "/properties/:hotel_id/staff/:user_id/name", method = "put", operation_id = "setStaffName")]
+    #[oai(path = "/hotels/:hotel_id/staff/:user_id/name", method = "put", operation_id = "setStaffName")]
     async fn set_name(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
@@ -229,14 +221,14 @@ impl StaffApi {
     ///
     /// Without effect if there is none.
     #[oai(
-        path = "/properties/:hotel_id/invitations/:email",
+        path = "/hotels/:hotel_id/invitations/:email",
         method = "delete",
         operation_id = "revokeInvitation"
     )]
     async fn revoke(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]

@@ -239,7 +239,7 @@ async fn query_parameters_are_encoded() {
     let server = Server::start([]).await;
     let params = ListHotelsParams { city: Some("São Paulo".into()), limit: Some(5), ..Default::default() };
     let _ = server.client().hotels().list(&params).await;
-    assert_eq!(server.state().seen[0].target, "/v1/hotels?city=S%C3%A3o+Paulo&limit=5");
+    assert_eq!(server.state().seen[0].target, "/v1/search/hotels?city=S%C3%A3o+Paulo&limit=5");
 }
 
 #[test]

@@ -328,8 +328,8 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
     }
     for (key, max) in [
         ("client_unpaid_holds_default", reservations.client_unpaid_holds_default),
-        ("address_property_rooms_max", reservations.address_property_rooms_max),
-        ("address_property_room_nights_max", reservations.address_property_room_nights_max),
+        ("address_hotel_rooms_max", reservations.address_hotel_rooms_max),
+        ("address_hotel_room_nights_max", reservations.address_hotel_room_nights_max),
     ] {
         if max == 0 {
             findings.add("reservations", key, "must be at least 1: without a hold nothing is booked");

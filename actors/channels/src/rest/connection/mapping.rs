@@ -12,13 +12,13 @@ use use_cases::connection::RoomPreview;
 #[derive(Object)]
 #[oai(deny_unknown_fields)]
 pub(super) struct ChannelConnectionUpdate {
-    /// Replaces the whole mapping. Its property changes only while the connection is off.
+    /// Replaces the whole mapping. Its listing changes only while the connection is off.
     pub mapping: Option<ChannelMapping>,
     /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
     pub active: Option<bool>,
 }
 
-/// The room types and rate plans that a property at the channel manager sells.
+/// The room types and rate plans that a listing at the channel manager sells.
 #[derive(Object)]
 #[oai(deny_unknown_fields)]
 pub(super) struct ChannelMapping {
@@ -114,7 +114,7 @@ pub(super) struct ChannelPreview {
 /// What the channel manager's current and future bookings will become.
 #[derive(Object)]
 struct ChannelPreviewBookings {
-    /// Those that the property does not have yet.
+    /// Those that the hotel does not have yet.
     new_count: u32,
     /// Those that it has, for example from an import. They are updated.
     known_count: u32,

@@ -19,7 +19,7 @@ pub(super) struct ChannelConnection {
     active: bool,
     /// Whether its rooms are being closed, after which it switches off.
     closing: bool,
-    /// The properties of the account at the channel manager, as they were last read.
+    /// The listings of the account at the channel manager, as they were last read.
     listings: Vec<ChannelListing>,
     /// Absent until rooms are mapped.
     mapping: Option<ChannelMapping>,
@@ -57,7 +57,7 @@ enum ChannelConnectionStatus {
     On,
 }
 
-/// A property at the channel manager.
+/// A hotel at the channel manager.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelListing {
@@ -155,7 +155,7 @@ enum ChannelRefusal {
     FewerRooms,
     /// It offers more rooms than are free, probably because they are calculated from other rooms.
     MoreRooms,
-    /// The restrictions differ, probably because the property or the room has stricter ones.
+    /// The restrictions differ, probably because the listing or the room has stricter ones.
     Restrictions,
     /// A price differs, probably because of a minimum price, rounding or another program.
     OtherPrice,

@@ -23,7 +23,7 @@ struct Adjustment {
     kind: String,
     /// The user or client that has posted it.
     by: String,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     by_name: Option<String>,
     /// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
     amount: Balance,
@@ -42,12 +42,12 @@ impl Api {
     /// List the adjustments by staff
     ///
     /// Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
-    #[oai(path = "/properties/:hotel_id/adjustments", method = "get", operation_id = "listAdjustments")]
+    #[oai(path = "/hotels/:hotel_id/adjustments", method = "get", operation_id = "listAdjustments")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first day
         from: Parameter<edge::Date>,
@@ -90,11 +90,11 @@ impl Api {
     /// Get the adjustments by staff as a table
     ///
     /// One CSV file with all items of `listAdjustments`.
-    #[oai(path = "/properties/:hotel_id/adjustments.csv", method = "get", operation_id = "getAdjustmentsCsv")]
+    #[oai(path = "/hotels/:hotel_id/adjustments.csv", method = "get", operation_id = "getAdjustmentsCsv")]
     async fn file(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first day
         from: Parameter<edge::Date>,

@@ -35,7 +35,7 @@ struct LedgerBalance {
     company_id: Option<String>,
     /// The present name of that company.
     company_name: Option<String>,
-    /// Positive if it is owed to the property. A deposit is negative.
+    /// Positive if it is owed to the hotel. A deposit is negative.
     balance: Balance,
     /// Its parts. A deposit has one for each rate of VAT.
     accounts: Vec<JournalPosting>,
@@ -47,11 +47,11 @@ impl Api {
     ///
     /// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
     /// are the prepayments by their rate of VAT.
-    #[oai(path = "/properties/:hotel_id/trial-balance", method = "get", operation_id = "getTrialBalance")]
+    #[oai(path = "/hotels/:hotel_id/trial-balance", method = "get", operation_id = "getTrialBalance")]
     async fn trial_balance(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The day at whose end the balances are taken; by default the open day so far
         date: Parameter<Option<edge::Date>>,
@@ -77,15 +77,11 @@ impl Api {
     /// List the balances of a ledger
     ///
     /// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
-    #[oai(
-        path = "/properties/:hotel_id/ledgers/:ledger",
-        method = "get",
-        operation_id = "listLedgerBalances"
-    )]
+    #[oai(path = "/hotels/:hotel_id/ledgers/:ledger", method = "get", operation_id = "listLedgerBalances")]
     async fn ledger(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// `deposits`, `guests` or `companies`, which also has portals and agents
         ledger: Path<String>,

@@ -55,7 +55,7 @@ enum JournalFormat {
     Datev,
 }
 
-/// The state of a property's books.
+/// The state of a hotel's books.
 #[derive(Debug, Object)]
 struct Books {
     /// The currency of all their amounts (ISO 4217).
@@ -87,12 +87,12 @@ impl Api {
     ///
     /// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
     /// instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
-    #[oai(path = "/properties/:hotel_id/journal", method = "get", operation_id = "listJournalEntries")]
+    #[oai(path = "/hotels/:hotel_id/journal", method = "get", operation_id = "listJournalEntries")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first day
         from: Parameter<edge::Date>,
@@ -144,11 +144,11 @@ impl Api {
     /// Get the state of the books
     ///
     /// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
-    #[oai(path = "/properties/:hotel_id/books", method = "get", operation_id = "getBooks")]
+    #[oai(path = "/hotels/:hotel_id/books", method = "get", operation_id = "getBooks")]
     async fn books(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first of the closed days; by default 30 days before `to`
         from: Parameter<Option<edge::Date>>,
@@ -188,11 +188,11 @@ impl Api {
     /// cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
     /// `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
     /// while it is written; after a failure, the connection ends early. It needs a recent sign-in, and is in the security log.
-    #[oai(path = "/properties/:hotel_id/books.zip", method = "get", operation_id = "getBooksArchive")]
+    #[oai(path = "/hotels/:hotel_id/books.zip", method = "get", operation_id = "getBooksArchive")]
     async fn archive(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first day
         from: Parameter<edge::Date>,

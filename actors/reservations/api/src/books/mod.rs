@@ -23,7 +23,7 @@ struct JournalPosting {
     tax_percent: Option<f64>,
     /// With the account `companies`, which includes portals and agents.
     company_id: Option<String>,
-    /// By the property's present `accounting`.
+    /// By the hotel's present `accounting`.
     account_number: Option<String>,
 }
 

@@ -32,9 +32,9 @@ struct CompanyInvoiceCreate {
 /// Money that a company has paid, or that it has got back.
 #[derive(Object)]
 struct CompanyPaymentCreate {
-    /// In the currency of the property.
+    /// In the currency of the hotel.
     amount: Money,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
     method: Option<PaymentMethodCode>,
     /// The text of the transfer.
     #[oai(validator(min_length = 1, max_length = 100))]
@@ -44,7 +44,7 @@ struct CompanyPaymentCreate {
     /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
     #[oai(validator(max_items = 200, max_length = 64))]
     invoice_ids: Option<Vec<String>>,
-    /// Records a refund instead: the property has paid this much of the company's credit back to it.
+    /// Records a refund instead: the hotel has paid this much of the company's credit back to it.
     #[oai(default)]
     pay_out: bool,
 }
@@ -60,31 +60,31 @@ struct CompanySettlementCreate {
     payout: Option<CompanyPayoutCreate>,
 }
 
-/// A portal's payout, a payment net of commission, or commission that the property has paid.
+/// A portal's payout, a payment net of commission, or commission that the hotel has paid.
 #[derive(Object)]
 #[oai(deny_unknown_fields)]
 struct CompanyPayoutCreate {
-    /// In the currency of the property.
+    /// In the currency of the hotel.
     amount: Money,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
     method: Option<PaymentMethodCode>,
     /// The text of the transfer.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
     /// The day on which the money moved, today at the latest.
     value_date: Option<edge::Date>,
-    /// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+    /// The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(default)]
     pay_out: bool,
 }
 
-/// An amount that the property gives up.
+/// An amount that the hotel gives up.
 #[derive(Object)]
 struct CompanyWriteOffCreate {
     /// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
     #[oai(validator(minimum(value = "1"), maximum(value = "4294967295")))]
     entry_number: u32,
-    /// At most its open amount, in the currency of the property.
+    /// At most its open amount, in the currency of the hotel.
     amount: Money,
     /// The expense. Credit can only be written off as `rounding`.
     kind: Schema<WriteOffKind>,
@@ -113,18 +113,18 @@ struct CompanyPaymentAllocate {
 impl Api {
     /// Invoice a company
     ///
-    /// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
+    /// One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due after the company's
     /// `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
     /// if it is `incomplete`, ask again.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/invoices",
+        path = "/hotels/:hotel_id/companies/:company_id/invoices",
         method = "post",
         operation_id = "createCompanyInvoice"
     )]
     async fn invoice(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -149,14 +149,14 @@ impl Api {
     /// the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
     /// With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/payments",
+        path = "/hotels/:hotel_id/companies/:company_id/payments",
         method = "post",
         operation_id = "createCompanyPayment"
     )]
     async fn pay(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -166,9 +166,9 @@ impl Api {
         let CompanyPaymentCreate { amount, method, reference, value_date, invoice_ids, pay_out } = new.0;
         let reference = line(reference, "/reference")?;
         let invoices = invoices(invoice_ids)?;
-        let property = self.0.hotel(&caller.call(), hotel).await?;
-        let method = method.map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&property, "/method"))?;
-        let amount = amount.amount_in(property.currency, "/amount")?;
+        let settings = self.0.hotel(&caller.call(), hotel).await?;
+        let method = method.map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&settings, "/method"))?;
+        let amount = amount.amount_in(settings.currency, "/amount")?;
         let amount = if pay_out { -amount } else { amount };
         let request = RecordCompanyPayment {
             hotel,
@@ -189,14 +189,14 @@ impl Api {
     /// the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
     /// `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/settlements",
+        path = "/hotels/:hotel_id/companies/:company_id/settlements",
         method = "post",
         operation_id = "createCompanySettlement"
     )]
     async fn settle(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -210,12 +210,12 @@ impl Api {
             .collect::<Result<_, _>>()?;
         let mut request = SettleBookings { hotel, company, reservations, payout: None };
         if let Some(CompanyPayoutCreate { amount, method, reference, value_date, pay_out }) = payout {
-            let property = self.0.hotel(&caller.call(), hotel).await?;
-            let amount = amount.amount_in(property.currency, "/payout/amount")?;
+            let settings = self.0.hotel(&caller.call(), hotel).await?;
+            let amount = amount.amount_in(settings.currency, "/payout/amount")?;
             request.payout = Some(Payout {
                 amount: if pay_out { -amount } else { amount },
                 method: method
-                    .map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&property, "/payout/method"))?,
+                    .map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&settings, "/payout/method"))?,
                 reference: line(reference, "/payout/reference")?,
                 value_date: value_date.map(contract_date),
             });
@@ -229,14 +229,14 @@ impl Api {
     /// by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
     /// sign-in.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/write-offs",
+        path = "/hotels/:hotel_id/companies/:company_id/write-offs",
         method = "post",
         operation_id = "createCompanyWriteOff"
     )]
     async fn write_off(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -259,14 +259,14 @@ impl Api {
     ///
     /// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number",
+        path = "/hotels/:hotel_id/companies/:company_id/entries/:entry_number",
         method = "get",
         operation_id = "getCompanyEntry"
     )]
     async fn entry(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -283,14 +283,14 @@ impl Api {
     /// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
     /// again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/reverse",
+        path = "/hotels/:hotel_id/companies/:company_id/entries/:entry_number/reverse",
         method = "post",
         operation_id = "reverseCompanyPayment"
     )]
     async fn reverse(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -307,14 +307,14 @@ impl Api {
     ///
     /// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/allocate",
+        path = "/hotels/:hotel_id/companies/:company_id/entries/:entry_number/allocate",
         method = "post",
         operation_id = "allocateCompanyPayment"
     )]
     async fn allocate(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -332,14 +332,14 @@ impl Api {
     ///
     /// Its open items by age, and the reservations with charges that are on no invoice.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/account",
+        path = "/hotels/:hotel_id/companies/:company_id/account",
         method = "get",
         operation_id = "getCompanyAccount"
     )]
     async fn account(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -352,14 +352,14 @@ impl Api {
     ///
     /// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/statement",
+        path = "/hotels/:hotel_id/companies/:company_id/statement",
         method = "get",
         operation_id = "getCompanyStatement"
     )]
     async fn statement(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -379,14 +379,14 @@ impl Api {
     /// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
     /// account. 422 for more than 5,000 reservations.
     #[oai(
-        path = "/properties/:hotel_id/companies/:company_id/commission",
+        path = "/hotels/:hotel_id/companies/:company_id/commission",
         method = "get",
         operation_id = "getCompanyCommission"
     )]
     async fn commission(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -405,14 +405,14 @@ impl Api {
     ///
     /// By the days since their invoices were due, for each company and in total.
     #[oai(
-        path = "/properties/:hotel_id/reports/receivables",
+        path = "/hotels/:hotel_id/reports/receivables",
         method = "get",
         operation_id = "getReceivablesReport"
     )]
     async fn receivables(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<ReceivablesReport>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel: id_in_path(&hotel_id)? }).await?.into()))
@@ -420,7 +420,7 @@ impl Api {
 }
 
 fn posted(hotel: HotelId, entry: AccountEntry) -> CreatedUnversioned<CompanyEntry> {
-    let location = format!("/v1/properties/{hotel}/companies/{}/entries/{}", entry.company, entry.number);
+    let location = format!("/v1/hotels/{hotel}/companies/{}/entries/{}", entry.company, entry.number);
     CreatedUnversioned { location, value: entry.into() }
 }
 

@@ -1,6 +1,6 @@
 //! Operations on companies, and on the company of a reservation.
 
-use api_types::{Creation, Schema, Update, id_in_path, scope};
+use api_types::{Body, Schema, Update, id_in_path, scope};
 use contracts::reservations::{
     Company, CompanyDetails, CompanyPays, CreateCompany, GetCompany, ListCompanies, SetCompany, UpdateCompany,
 };
@@ -17,14 +17,14 @@ use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+/// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 #[derive(Input)]
 #[input(name = "Company")]
 struct CompanyBody {
     /// `com_…`
     #[input(read_only)]
     id: CompanyId,
-    /// The property.
+    /// The hotel.
     #[input(read_only)]
     hotel_id: HotelId,
     #[input(flatten)]
@@ -53,29 +53,29 @@ impl Api {
     /// Add a company
     ///
     /// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
-    #[oai(path = "/properties/:hotel_id/companies", method = "post", operation_id = "createCompany")]
+    #[oai(path = "/hotels/:hotel_id/companies", method = "post", operation_id = "createCompany")]
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<CompanyBody>>,
+        new: Body<CompanyBody>,
     ) -> Result<Created<Schema<CompanyBody>>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        let details = input::read::<CompanyBody>(&new.0).map_err(api_types::invalid)?.details;
+        let details = new.0.details;
         let company = self.0.call(&caller.call(), CreateCompany { hotel, details }).await?;
-        let location = format!("/v1/properties/{}/companies/{}", company.hotel, company.id);
+        let location = format!("/v1/hotels/{}/companies/{}", company.hotel, company.id);
         Ok(Created::new(location, company.version.into(), body(company)))
     }
 
     /// List the companies
     ///
     /// By name, including those that are not active.
-    #[oai(path = "/properties/:hotel_id/companies", method = "get", operation_id = "listCompanies")]
+    #[oai(path = "/hotels/:hotel_id/companies", method = "get", operation_id = "listCompanies")]
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -87,11 +87,11 @@ impl Api {
     /// Get a company
     ///
     /// Its details and its terms. Its account is a resource of its own.
-    #[oai(path = "/properties/:hotel_id/companies/:company_id", method = "get", operation_id = "getCompany")]
+    #[oai(path = "/hotels/:hotel_id/companies/:company_id", method = "get", operation_id = "getCompany")]
     async fn get(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -104,16 +104,12 @@ impl Api {
     ///
     /// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
     /// `active` to false.
-    #[oai(
-        path = "/properties/:hotel_id/companies/:company_id",
-        method = "patch",
-        operation_id = "updateCompany"
-    )]
+    #[oai(path = "/hotels/:hotel_id/companies/:company_id", method = "patch", operation_id = "updateCompany")]
     async fn update(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
@@ -148,12 +144,11 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Unchecked<Creation<ReservationCompanyCreate>>,
+        new: Body<ReservationCompanyCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = id_in_path(&reservation_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let ReservationCompanyCreate { company_id, pays } =
-            input::read(&new.0).map_err(api_types::invalid)?;
+        let ReservationCompanyCreate { company_id, pays } = new.0;
         let request = SetCompany { reservation, company: Some(company_id), pays, expect };
         let changed = self.0.call(&caller.call(), request).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))

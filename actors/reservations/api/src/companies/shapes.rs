@@ -117,14 +117,14 @@ pub(super) struct CompanyAccount {
     unsettled_total: Balance,
 }
 
-/// The amounts between the property and a portal or an agent for one reservation.
+/// The amounts between the hotel and a portal or an agent for one reservation.
 #[derive(Object)]
 struct CompanyReservationItem {
     /// The reservation.
     reservation_id: String,
     /// The amount that the portal collects. It is negative if that has fallen since a settlement.
     collected: Balance,
-    /// The commission that the property owes.
+    /// The commission that the hotel owes.
     commission: Balance,
 }
 
@@ -151,7 +151,7 @@ struct UninvoicedReservation {
     total: Balance,
 }
 
-/// The open items of all companies of a property.
+/// The open items of all companies of a hotel.
 #[derive(Object)]
 pub(super) struct ReceivablesReport {
     /// The local date today.

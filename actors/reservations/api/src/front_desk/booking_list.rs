@@ -1,4 +1,4 @@
-//! The list of all reservations of a property, as pages or as one file.
+//! The list of all reservations of a hotel, as pages or as one file.
 
 use contracts::reservations::{BookingFilter, DateType, ListHotelReservations, Position, Status};
 use domain::HotelId;
@@ -39,7 +39,7 @@ pub(super) async fn list(
         return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
     }
     let cursors = shared.cursors.of(caller);
-    let list = ("listPropertyReservations", hotel, filter.clone());
+    let list = ("listHotelReservations", hotel, filter.clone());
     let after = cursors.decode::<Position>(&list, cursor)?;
     let page =
         shared.call(&call, ListHotelReservations { hotel, filter, after, limit: limit.get() as u32 }).await?;

@@ -27,11 +27,11 @@ impl Api {
     ///
     /// The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
     /// release its rooms.
-    #[oai(path = "/properties/:hotel_id/options", method = "get", operation_id = "listOptions")]
+    #[oai(path = "/hotels/:hotel_id/options", method = "get", operation_id = "listOptions")]
     async fn options(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -43,11 +43,11 @@ impl Api {
     ///
     /// Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
     /// the payment method `bank_transfer`. An overdue deposit cancels nothing.
-    #[oai(path = "/properties/:hotel_id/deposits", method = "get", operation_id = "listDeposits")]
+    #[oai(path = "/hotels/:hotel_id/deposits", method = "get", operation_id = "listDeposits")]
     async fn deposits(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only those that were due before the hotel's business date
         overdue: Parameter<Option<bool>>,

@@ -1,6 +1,6 @@
 //! Operations on the records of guests.
 
-use api_types::{Creation, Schema, Update, id_in_path, scope};
+use api_types::{Body, Schema, Update, id_in_path, scope};
 use contracts::reservations::{
     ContactDetails, CreateGuest, FindRegistered, FoundPerson, GetGuest, GuestPosition, GuestRecord,
     ListGuestReservations, ListGuests, MergeGuests, Position, UpdateGuest,
@@ -16,7 +16,7 @@ use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+/// A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
 #[derive(Input)]
 #[input(name = "GuestRecord")]
 struct GuestBody {
@@ -82,11 +82,11 @@ impl Api {
     /// List or find guests
     ///
     /// Without `q`, all guests by name. A page of a search can be short and still have a next page.
-    #[oai(path = "/properties/:hotel_id/guests", method = "get", operation_id = "listGuests")]
+    #[oai(path = "/hotels/:hotel_id/guests", method = "get", operation_id = "listGuests")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
         /// or international form, the email address, a booking number, or the room of a guest in house
@@ -121,29 +121,29 @@ impl Api {
     /// Add a guest
     ///
     /// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
-    #[oai(path = "/properties/:hotel_id/guests", method = "post", operation_id = "createGuest")]
+    #[oai(path = "/hotels/:hotel_id/guests", method = "post", operation_id = "createGuest")]
     async fn create(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<GuestBody>>,
+        new: Body<GuestBody>,
     ) -> Result<Created<Schema<GuestBody>>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        let details = input::read::<GuestBody>(&new.0).map_err(api_types::invalid)?.details;
+        let details = new.0.details;
         let record = self.0.call(&caller.call(), CreateGuest { hotel, details }).await?;
-        let location = format!("/v1/properties/{}/guests/{}", record.hotel, record.id);
+        let location = format!("/v1/hotels/{}/guests/{}", record.hotel, record.id);
         Ok(Created::new(location, record.version.into(), body(record)))
     }
 
     /// Get a guest
     ///
     /// The id of a record that was merged into another one returns that one, with its own `id`.
-    #[oai(path = "/properties/:hotel_id/guests/:guest_id", method = "get", operation_id = "getGuest")]
+    #[oai(path = "/hotels/:hotel_id/guests/:guest_id", method = "get", operation_id = "getGuest")]
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
@@ -155,12 +155,12 @@ impl Api {
     /// Change a guest
     ///
     /// The guest's reservations keep their own contact details, to which their mails are sent.
-    #[oai(path = "/properties/:hotel_id/guests/:guest_id", method = "patch", operation_id = "updateGuest")]
+    #[oai(path = "/hotels/:hotel_id/guests/:guest_id", method = "patch", operation_id = "updateGuest")]
     async fn update(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
@@ -183,14 +183,14 @@ impl Api {
     ///
     /// Those that the guest has made or has a room in, the latest check-out first.
     #[oai(
-        path = "/properties/:hotel_id/guests/:guest_id/reservations",
+        path = "/hotels/:hotel_id/guests/:guest_id/reservations",
         method = "get",
         operation_id = "listGuestReservations"
     )]
     async fn reservations(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
@@ -215,16 +215,12 @@ impl Api {
     /// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
     /// The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
     /// has more than 200 reservations: merge the other way round.
-    #[oai(
-        path = "/properties/:hotel_id/guests/:guest_id/merge",
-        method = "post",
-        operation_id = "mergeGuests"
-    )]
+    #[oai(path = "/hotels/:hotel_id/guests/:guest_id/merge", method = "post", operation_id = "mergeGuests")]
     async fn merge(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest whose record stays
         guest_id: Path<String>,

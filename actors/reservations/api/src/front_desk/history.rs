@@ -17,7 +17,7 @@ pub(super) struct HistoryEntry {
     pub what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     pub by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     pub by_name: Option<String>,
     /// The total that staff has agreed.
     total: Option<Balance>,

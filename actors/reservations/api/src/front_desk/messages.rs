@@ -76,9 +76,9 @@ impl ReservationMessage {
 impl Api {
     /// Write to a guest
     ///
-    /// Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the reservation lists it
+    /// Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the reservation lists it
     /// with its status. A reservation has at most 40 messages. Within 24 hours, a person can write to 20 addresses, and to 100 after a
-    /// recent sign-in. All callers of a property together can write to 100, plus two for each room. Beyond that the answer is 429.
+    /// recent sign-in. All callers of a hotel together can write to 100, plus two for each room. Beyond that the answer is 429.
     #[oai(
         path = "/reservations/:reservation_id/messages",
         method = "post",
@@ -115,9 +115,9 @@ impl Api {
 
     /// Send a guest the keys
     ///
-    /// Mails the property's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
+    /// Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
     /// arrival, once the stay is paid or guaranteed. Until then the night audit has the task `keys_withheld` on the day of arrival. 422 if
-    /// the property has no such text, or the guest has no address.
+    /// the hotel has no such text, or the guest has no address.
     #[oai(path = "/reservations/:reservation_id/send-keys", method = "post", operation_id = "sendKeys")]
     async fn send_keys(
         &self,

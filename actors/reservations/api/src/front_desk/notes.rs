@@ -96,7 +96,7 @@ impl Api {
     ///
     /// The oldest first.
     #[oai(
-        path = "/properties/:hotel_id/guests/:guest_id/notes",
+        path = "/hotels/:hotel_id/guests/:guest_id/notes",
         method = "get",
         operation_id = "listGuestNotes",
         tag = "Tag::Guests"
@@ -104,7 +104,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
@@ -120,7 +120,7 @@ impl Api {
     ///
     /// Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
     #[oai(
-        path = "/properties/:hotel_id/guests/:guest_id/notes",
+        path = "/hotels/:hotel_id/guests/:guest_id/notes",
         method = "post",
         operation_id = "createGuestNote",
         tag = "Tag::Guests"
@@ -129,7 +129,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
@@ -142,7 +142,7 @@ impl Api {
         let record =
             self.0.call(&caller.call(), AddGuestNote { hotel, guest, text: text.clone(), expect }).await?;
         let note = record.notes.into_iter().rfind(|note| note.text == text).ok_or_else(removed)?;
-        let location = format!("/v1/properties/{}/guests/{}/notes/{}", record.hotel, record.id, note.number);
+        let location = format!("/v1/hotels/{}/guests/{}/notes/{}", record.hotel, record.id, note.number);
         Ok(CreatedUnversioned { location, value: note.into() })
     }
 
@@ -150,7 +150,7 @@ impl Api {
     ///
     /// Repeating it changes nothing.
     #[oai(
-        path = "/properties/:hotel_id/guests/:guest_id/notes/:note_id",
+        path = "/hotels/:hotel_id/guests/:guest_id/notes/:note_id",
         method = "delete",
         operation_id = "deleteGuestNote",
         tag = "Tag::Guests"
@@ -159,7 +159,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,

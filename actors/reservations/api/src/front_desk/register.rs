@@ -111,13 +111,13 @@ impl Api {
     /// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
     /// come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person. Numbers of
     /// documents, and the addresses of many people, need a recent sign-in and are in the security log.
-    #[oai(path = "/properties/:hotel_id/register", method = "get", operation_id = "listRegister")]
+    #[oai(path = "/hotels/:hotel_id/register", method = "get", operation_id = "listRegister")]
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
         #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
         request: &poem::Request,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first date of arrival
         from: Parameter<edge::Date>,

@@ -82,16 +82,16 @@ struct DeskReservationCreate {
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
     /// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
-    /// ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+    /// ask for in advance is due by a date, by transfer if the hotel has an IBAN. `link`: the same, with a payment link by mail.
     /// `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
     payment: Option<DeskPaymentPlace>,
-    /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    /// The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
     #[oai(validator(min_length = 1, max_length = 200))]
     cancellation_policy: Option<String>,
-    /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    /// The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
     #[oai(validator(min_length = 1, max_length = 200))]
     payment_terms: Option<String>,
-    /// The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+    /// The last day to pay the deposit, from today to the check-in date. By default after the hotel's `transfer_days`.
     deposit_due_on: Option<edge::Date>,
     /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
     /// offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
@@ -130,7 +130,7 @@ struct DeskReservationCreate {
 /// A change of a calendar that was made.
 #[derive(Debug, Clone, Object)]
 struct CalendarChange {
-    /// Counts the changes of the property.
+    /// Counts the changes of the hotel.
     number: u32,
     /// When it was made.
     at: edge::Instant,
@@ -170,11 +170,11 @@ impl Api {
     ///
     /// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
     /// calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
-    #[oai(path = "/properties/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
+    #[oai(path = "/hotels/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Json<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
@@ -182,7 +182,7 @@ impl Api {
         let new = new.0;
         let (offer, guest_names) = self.0.open_offers(new.offer, new.stays)?;
         if offer.hotel != hotel {
-            return Err(ApiError::invalid("/offer", "not a valid offer of this property"));
+            return Err(ApiError::invalid("/offer", "not a valid offer of this hotel"));
         }
         let language = new.guest.language.clone().unwrap_or_default();
         let details =
@@ -230,21 +230,17 @@ impl Api {
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
     }
 
-    /// List the reservations of a property
+    /// List the reservations of a hotel
     ///
     /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. With
     /// `Accept: text/csv` it is one file with all that match, and a row for each.
-    #[oai(
-        path = "/properties/:hotel_id/reservations",
-        method = "get",
-        operation_id = "listPropertyReservations"
-    )]
+    #[oai(path = "/hotels/:hotel_id/reservations", method = "get", operation_id = "listHotelReservations")]
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         request: &poem::Request,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
         date_type: Parameter<Option<BookingDateType>>,
@@ -313,15 +309,11 @@ impl Api {
     /// List the latest changes of the calendars
     ///
     /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
-    #[oai(
-        path = "/properties/:hotel_id/calendar-changes",
-        method = "get",
-        operation_id = "listCalendarChanges"
-    )]
+    #[oai(path = "/hotels/:hotel_id/calendar-changes", method = "get", operation_id = "listCalendarChanges")]
     async fn changes(
         &self,
         #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -339,14 +331,14 @@ impl Api {
     /// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
     /// one first. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:hotel_id/calendar-changes/:change_number",
+        path = "/hotels/:hotel_id/calendar-changes/:change_number",
         method = "delete",
         operation_id = "undoCalendarChange"
     )]
     async fn undo_change(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The number of the change
         change_number: Path<u32>,

@@ -85,12 +85,12 @@ impl Api {
     ///
     /// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
     /// `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
-    #[oai(path = "/properties/:hotel_id/stays", method = "get", operation_id = "listStays")]
+    #[oai(path = "/hotels/:hotel_id/stays", method = "get", operation_id = "listStays")]
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn stays(
         &self,
         #[oai(scope = "scope::FOLIO_WRITE", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The status; by default `in_house`
         status: Parameter<Option<StayStatus>>,
@@ -119,11 +119,11 @@ impl Api {
     /// List the arrivals of a date
     ///
     /// The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
-    #[oai(path = "/properties/:hotel_id/arrivals", method = "get", operation_id = "listArrivals")]
+    #[oai(path = "/hotels/:hotel_id/arrivals", method = "get", operation_id = "listArrivals")]
     async fn arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
@@ -136,11 +136,11 @@ impl Api {
     /// List the departures of a date
     ///
     /// The stays with this date of departure, one for each room. Early departures are included.
-    #[oai(path = "/properties/:hotel_id/departures", method = "get", operation_id = "listDepartures")]
+    #[oai(path = "/hotels/:hotel_id/departures", method = "get", operation_id = "listDepartures")]
     async fn departures(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
@@ -154,11 +154,11 @@ impl Api {
     ///
     /// For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
     /// have not arrived. For another date, the stays that include its night.
-    #[oai(path = "/properties/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
+    #[oai(path = "/hotels/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
@@ -172,15 +172,11 @@ impl Api {
     ///
     /// For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
     /// staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
-    #[oai(
-        path = "/properties/:hotel_id/overdue-arrivals",
-        method = "get",
-        operation_id = "listOverdueArrivals"
-    )]
+    #[oai(path = "/hotels/:hotel_id/overdue-arrivals", method = "get", operation_id = "listOverdueArrivals")]
     async fn overdue_arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
@@ -193,15 +189,11 @@ impl Api {
     /// List unpaid payment links
     ///
     /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-    #[oai(
-        path = "/properties/:hotel_id/payment-requests",
-        method = "get",
-        operation_id = "listPaymentRequests"
-    )]
+    #[oai(path = "/hotels/:hotel_id/payment-requests", method = "get", operation_id = "listPaymentRequests")]
     async fn payment_requests(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -219,12 +211,12 @@ impl Api {
     async fn day_list(
         &self,
         caller: &SignedIn,
-        property: &str,
+        hotel_id: &str,
         date: edge::Date,
         list: DayList,
         paging: (OptionalLimit, Paging),
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(property)?;
+        let hotel = api_types::id_in_path::<HotelId>(hotel_id)?;
         let request = GetDayList { hotel, date: api_types::contract_date(date), list };
         let found = self.0.call(&caller.call(), request).await?;
         self.page(found.into_iter().map(HotelStay::from).collect(), paging)

@@ -61,7 +61,7 @@ impl Api {
     /// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
     ///
     /// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
-    /// property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+    /// hotel's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
     /// in the security log.
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(

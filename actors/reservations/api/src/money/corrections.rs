@@ -17,7 +17,7 @@ use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// A part of a guest's balance that the property gives up.
+/// A part of a guest's balance that the hotel gives up.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct WriteOffCreate {
@@ -59,7 +59,7 @@ struct RefundExplain {
 
 /// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
 /// `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
-/// which the property has paid back.
+/// which the hotel has paid back.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case", remote = "ExternalAmount")]
 enum ExternalAmountKind {

@@ -1,4 +1,4 @@
-//! The lines of all folios of a property.
+//! The lines of all folios of a hotel.
 
 use api_types::scope;
 use contracts::reservations::{BooksFilter, ListFolioLines};
@@ -13,16 +13,16 @@ pub(crate) struct Api(pub Shared);
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
 impl Api {
-    /// List the folio lines of a property
+    /// List the folio lines of a hotel
     ///
     /// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
     /// changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes.
-    #[oai(path = "/properties/:hotel_id/folio-lines", method = "get", operation_id = "listFolioLines")]
+    #[oai(path = "/hotels/:hotel_id/folio-lines", method = "get", operation_id = "listFolioLines")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only with this `date` or a later one
         from: Parameter<Option<edge::Date>>,

@@ -34,7 +34,7 @@ struct InvoiceCreate {
     lines: Option<Vec<u32>>,
     /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
     paid: Option<Money>,
-    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    /// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
     /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
     payment_days: Option<u8>,
@@ -57,7 +57,7 @@ enum InvoiceKind {
 pub(crate) struct Invoice {
     /// `inv_…`
     id: String,
-    /// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+    /// Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
     /// begins with `TEST-`.
     number: String,
     /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
@@ -76,7 +76,7 @@ pub(crate) struct Invoice {
     by: Option<String>,
     /// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
     simplified: bool,
-    /// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+    /// Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
     has_xml: bool,
     /// Absent if it is `simplified`, and once its retention period is over.
     buyer: Option<Buyer>,
@@ -106,7 +106,7 @@ pub(crate) struct Invoice {
     credit_note_id: Option<String>,
     /// SHA-256 of its content with `previous_hash`, in hexadecimal.
     hash: String,
-    /// The `hash` of the property's previous document; zeros for the first.
+    /// The `hash` of the hotel's previous document; zeros for the first.
     previous_hash: String,
     /// When it was issued or imported, or last changed.
     updated_at: edge::Instant,
@@ -153,7 +153,7 @@ struct InvoicePayment {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct InvoiceVat {
-    /// The property's name for it; absent without a rate.
+    /// The hotel's name for it; absent without a rate.
     tax_name: Option<String>,
     /// The rate; absent for amounts that are not subject to VAT.
     percent: Option<f64>,
@@ -233,7 +233,7 @@ impl Api {
     ///
     /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
     /// card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
-    /// credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
+    /// credit notes, and is mailed to its payer. Without a `vat_id` of the hotel it is a plain bill.
     #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
     async fn create(
         &self,
@@ -291,15 +291,15 @@ impl Api {
         ))
     }
 
-    /// List the invoices of a property
+    /// List the invoices of a hotel
     ///
     /// With their credit notes, the newest first; with `updated_since`, the latest change first.
-    #[oai(path = "/properties/:hotel_id/invoices", method = "get", operation_id = "listInvoices")]
+    #[oai(path = "/hotels/:hotel_id/invoices", method = "get", operation_id = "listInvoices")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only those with an open amount
         #[oai(default)]
@@ -377,7 +377,7 @@ impl Api {
     ) -> Result<Xml, ApiError> {
         let InvoiceDocument { status, issued, .. } = self.read(&caller, &invoice_id).await?;
         let Some(xml) = invoice_xml(&status.invoice, &issued) else {
-            let why = "This document has no XML, because it names no buyer or the property had no `vat_id`. Get its PDF, or issue a full \
+            let why = "This document has no XML, because it names no buyer or the hotel had no `vat_id`. Get its PDF, or issue a full \
                        invoice.";
             return Err(edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(why).into());
         };

@@ -16,18 +16,18 @@ impl Api {
     /// List reservations without an invoice
     ///
     /// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
-    /// before the property was moved to this server, those of erased guests, and those whose invoice would have lacked the
-    /// property's `vat_id` or a required address. The oldest come first. Call `createInvoice` for each
+    /// before the hotel was moved to this server, those of erased guests, and those whose invoice would have lacked the
+    /// hotel's `vat_id` or a required address. The oldest come first. Call `createInvoice` for each
     /// payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
     #[oai(
-        path = "/properties/:hotel_id/uninvoiced-reservations",
+        path = "/hotels/:hotel_id/uninvoiced-reservations",
         method = "get",
         operation_id = "listUninvoicedReservations"
     )]
     async fn uninvoiced_reservations(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,

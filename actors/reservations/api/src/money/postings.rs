@@ -28,11 +28,11 @@ struct FolioLineCreate {
     /// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     amount: Option<i64>,
-    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the hotel's `taxes`; one
     /// that is due on no night has `"applies_to": "other"`.
     #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
     tax_percent: Option<f64>,
-    /// One of the property's extras or articles, at its present price and with its tax.
+    /// One of the hotel's extras or articles, at its present price and with its tax.
     #[oai(validator(max_length = 40))]
     extra_id: Option<String>,
     /// How many of the extra; 1 by default.

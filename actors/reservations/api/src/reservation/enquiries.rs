@@ -1,6 +1,6 @@
 //! Enquiries: a guest who cannot book asks for rooms, and staff answers.
 
-use api_types::{Creation, Members, id_in_path, scope};
+use api_types::{Body, Members, id_in_path, scope};
 use contracts::reservations::{
     self as contract, DismissEnquiries, ENQUIRIES_MAX, EnquiryDetails, GetEnquiry, ListEnquiries,
     SendEnquiry, SentEnquiry,
@@ -8,7 +8,6 @@ use contracts::reservations::{
 use domain::{EnquiryId, HotelId};
 use edge::{
     ApiError, ClientAddress, CreatedUnversioned, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn,
-    Unchecked,
 };
 use input::{Input, List};
 use poem_openapi::param::{Path, Query as Parameter};
@@ -23,7 +22,7 @@ pub(crate) struct Api(pub Shared);
 struct Enquiry {
     /// `enq_…`
     id: String,
-    /// The property.
+    /// The hotel.
     hotel_id: String,
     #[oai(flatten)]
     details: Members<EnquiryDetails>,
@@ -55,7 +54,7 @@ struct EnquiryDismiss {
 
 /// The problem of a refused booking, with the address to which the guest can send an enquiry instead.
 pub(crate) fn with_enquiry_url(error: ApiError, hotel: HotelId) -> ApiError {
-    Problem::from(error).with("enquiry_url", &format!("/v1/properties/{hotel}/enquiries")).into()
+    Problem::from(error).with("enquiry_url", &format!("/v1/hotels/{hotel}/enquiries")).into()
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
@@ -66,33 +65,33 @@ impl Api {
     /// rooms, and the guest gets no mail until staff makes an offer. Only staff can read it afterwards. 409 `too-many-enquiries` while
     /// the hotel has 10 from the IP address, 20 from the partner, 5 of those with this mailbox, or 20 from the network and no
     /// address there has two more than this one.
-    #[oai(path = "/properties/:hotel_id/enquiries", method = "post", operation_id = "createEnquiry")]
+    #[oai(path = "/hotels/:hotel_id/enquiries", method = "post", operation_id = "createEnquiry")]
     async fn create(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<EnquiryDetails>>,
+        new: Body<EnquiryDetails>,
     ) -> Result<CreatedUnversioned<Enquiry>, ApiError> {
         let hotel: HotelId = id_in_path(&hotel_id)?;
-        let details = api_types::read(&new)?;
+        let details = new.0;
         let address = self.0.visitor_limits.hashed(ClientAddress::of(request));
         let send = SendEnquiry { hotel, details: details.clone(), address };
         let SentEnquiry { id, created_at, expires_at } = self.0.call(&caller.call(), send).await?;
         let value = contract::Enquiry { id, hotel, details, created_at, expires_at }.into();
-        Ok(CreatedUnversioned { location: format!("/v1/properties/{hotel}/enquiries/{id}"), value })
+        Ok(CreatedUnversioned { location: format!("/v1/hotels/{hotel}/enquiries/{id}"), value })
     }
 
     /// List the enquiries
     ///
-    /// For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/properties/{hotel_id}/reservations`, its
+    /// For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/hotels/{hotel_id}/reservations`, its
     /// `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the network with the most loses its oldest.
-    #[oai(path = "/properties/:hotel_id/enquiries", method = "get", operation_id = "listEnquiries")]
+    #[oai(path = "/hotels/:hotel_id/enquiries", method = "get", operation_id = "listEnquiries")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -109,11 +108,11 @@ impl Api {
     /// Get an enquiry
     ///
     /// For staff. 404 once it is answered, dismissed or expired.
-    #[oai(path = "/properties/:hotel_id/enquiries/:enquiry_id", method = "get", operation_id = "getEnquiry")]
+    #[oai(path = "/hotels/:hotel_id/enquiries/:enquiry_id", method = "get", operation_id = "getEnquiry")]
     async fn enquiry(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The enquiry
         enquiry_id: Path<String>,
@@ -125,20 +124,16 @@ impl Api {
     /// Dismiss enquiries
     ///
     /// For staff. Deletes them, and sends their guests no mail.
-    #[oai(
-        path = "/properties/:hotel_id/enquiries/dismiss",
-        method = "post",
-        operation_id = "dismissEnquiries"
-    )]
+    #[oai(path = "/hotels/:hotel_id/enquiries/dismiss", method = "post", operation_id = "dismissEnquiries")]
     async fn dismiss(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        chosen: Unchecked<Creation<EnquiryDismiss>>,
+        chosen: Body<EnquiryDismiss>,
     ) -> Result<NoContent, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        let enquiries = api_types::read(&chosen)?.enquiry_ids;
+        let enquiries = chosen.0.enquiry_ids;
         self.0.call(&caller.call(), DismissEnquiries { hotel, enquiries }).await?;
         Ok(NoContent)
     }

@@ -97,7 +97,7 @@ pub struct FolioLine {
     /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
     /// of its first line. A share follows in the same way, and its positive line always has this number.
     pub replaces: Option<u32>,
-    /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
+    /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a hotel's lines.
     pub reason: Option<String>,
     /// The reference with which it was posted.
     pub reference: Option<String>,
@@ -105,9 +105,9 @@ pub struct FolioLine {
     pub invoice_id: Option<String>,
     /// When it was posted.
     pub posted_at: edge::Instant,
-    /// The reservation. Only in the list of a property's lines.
+    /// The reservation. Only in the list of a hotel's lines.
     pub reservation_id: Option<String>,
-    /// The currency of its amounts. Only in the list of a property's lines.
+    /// The currency of its amounts. Only in the list of a hotel's lines.
     pub currency: Option<String>,
     /// Of a gift voucher or a tip, which is no revenue.
     pub liability: Option<api_types::Schema<domain::Liability>>,

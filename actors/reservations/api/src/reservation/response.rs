@@ -214,7 +214,7 @@ pub struct ReservationResponse {
     pub children: Option<Vec<u8>>,
     /// The guest.
     pub guest: ReservationGuest,
-    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    /// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
     pub guest_id: Option<String>,
     /// Special requests.
     pub requests: Option<String>,

@@ -42,7 +42,7 @@ pub struct ReservationStay {
     pub rate_plan_name: String,
     /// Who sleeps there, if that is not the guest who has booked.
     pub guest_name: Option<String>,
-    /// The record of `guest_name` at the property, like `guest_id` of the reservation.
+    /// The record of `guest_name` at the hotel, like `guest_id` of the reservation.
     pub guest_id: Option<String>,
     /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
     pub nights: Vec<StayNight>,

@@ -1,11 +1,11 @@
 //! Operations on the closures of rooms, and on their own calendar feeds.
 
-use api_types::{Creation, scope};
+use api_types::{Body, scope};
 use contracts::reservations::{
     self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
     Nights, ReplaceFeedKey,
 };
-use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked};
+use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
@@ -95,11 +95,11 @@ impl Api {
     ///
     /// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
     /// neither our own nights that a portal repeats, nor the nights of that portal's reservations.
-    #[oai(path = "/properties/:hotel_id/closures", method = "get", operation_id = "listClosures")]
+    #[oai(path = "/hotels/:hotel_id/closures", method = "get", operation_id = "listClosures")]
     async fn closures(
         &self,
         #[oai(scope = "scope::ROOMS_READ", scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
@@ -123,22 +123,22 @@ impl Api {
     /// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
     /// neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
     #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id/reservations",
+        path = "/hotels/:hotel_id/feeds/:feed_id/reservations",
         method = "post",
         operation_id = "createClosureReservation"
     )]
     async fn book(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
-        new: Unchecked<Creation<ClosureStay>>,
+        new: Body<ClosureStay>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let feed = api_types::id_in_path(&feed_id)?;
-        let stay = api_types::read(&new)?;
+        let stay = new.0;
         let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay }).await?;
         let location = format!("/v1/reservations/{}", booked.id);
         let version = booked.version.into();
@@ -150,14 +150,14 @@ impl Api {
     /// They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
     /// their cause. No closure changes.
     #[oai(
-        path = "/properties/:hotel_id/feeds/:feed_id/dismiss",
+        path = "/hotels/:hotel_id/feeds/:feed_id/dismiss",
         method = "post",
         operation_id = "dismissCalendarFeedTasks"
     )]
     async fn dismiss(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
@@ -172,14 +172,14 @@ impl Api {
     ///
     /// It has the nights on which the room is taken. Keep it secret: it needs no access token.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
+        path = "/hotels/:hotel_id/rooms/:room_id/calendar-link",
         method = "get",
         operation_id = "getRoomCalendarLink"
     )]
     async fn link(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -194,14 +194,14 @@ impl Api {
     ///
     /// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
+        path = "/hotels/:hotel_id/rooms/:room_id/calendar-link",
         method = "post",
         operation_id = "replaceRoomCalendarLink"
     )]
     async fn replace_link(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -217,14 +217,14 @@ impl Api {
     /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
     /// its type is closed or sold out. It has no data about guests.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/calendar.ics",
+        path = "/hotels/:hotel_id/rooms/:room_id/calendar.ics",
         method = "get",
         operation_id = "getRoomCalendar"
     )]
     async fn calendar(
         &self,
         caller: Caller,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,

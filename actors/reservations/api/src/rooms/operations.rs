@@ -1,6 +1,6 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
-use api_types::{Creation, Schema, Update, scope};
+use api_types::{Body, Schema, Update, scope};
 use contracts::reservations::{
     self, AddOutage, AddRooms, Condition, EndOutage, GetRooms, ListRooms, Nights, OutageInput, Refusal,
     RemoveRoom, RoomInput, RoomStatus, SetCondition, UpdateRoom,
@@ -36,7 +36,7 @@ struct RoomOutage {
     by: String,
 }
 
-/// A numbered room on the property's business date.
+/// A numbered room on the hotel's business date.
 #[derive(Debug, Object)]
 pub(crate) struct Room {
     /// `rom_…`
@@ -98,11 +98,11 @@ impl Api {
     ///
     /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
     /// staff can read it.
-    #[oai(path = "/properties/:hotel_id/rooms", method = "get", operation_id = "listRooms")]
+    #[oai(path = "/hotels/:hotel_id/rooms", method = "get", operation_id = "listRooms")]
     async fn list(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
         updated_since: Parameter<Option<edge::Instant>>,
@@ -118,33 +118,33 @@ impl Api {
     /// Add a room
     ///
     /// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
-    #[oai(path = "/properties/:hotel_id/rooms", method = "post", operation_id = "createRoom")]
+    #[oai(path = "/hotels/:hotel_id/rooms", method = "post", operation_id = "createRoom")]
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<RoomInput>>,
+        new: Body<RoomInput>,
     ) -> Result<Created<Room>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let RoomInput { number, room_type } = api_types::read(&new)?;
+        let RoomInput { number, room_type } = new.0;
         let room = self
             .0
             .call(&caller.call(), AddRooms { hotel, rooms: vec![(number, room_type)] })
             .await?
             .remove(0);
         let read = self.read(&caller, hotel, room.id).await?;
-        Ok(Created::new(format!("/v1/properties/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
+        Ok(Created::new(format!("/v1/hotels/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
     }
 
     /// Get a room
     ///
     /// Returns a numbered room with its condition and its periods out of order.
-    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
+    #[oai(path = "/hotels/:hotel_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
     async fn get(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -157,12 +157,12 @@ impl Api {
     /// Change a room
     ///
     /// Its type can change under the same conditions under which it can be removed.
-    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
+    #[oai(path = "/hotels/:hotel_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
     async fn update(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -181,12 +181,12 @@ impl Api {
     /// Remove a room
     ///
     /// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
-    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
+    #[oai(path = "/hotels/:hotel_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
     async fn remove(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -202,7 +202,7 @@ impl Api {
     ///
     /// For housekeepers, receptionists and managers.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/condition",
+        path = "/hotels/:hotel_id/rooms/:room_id/condition",
         method = "put",
         operation_id = "setRoomCondition"
     )]
@@ -210,7 +210,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
@@ -230,7 +230,7 @@ impl Api {
     /// and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a stay,
     /// while its type has a free room: move them first. The response is the room, whose `outages` have the period; its first night identifies it.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/outages",
+        path = "/hotels/:hotel_id/rooms/:room_id/outages",
         method = "post",
         operation_id = "createRoomOutage"
     )]
@@ -238,20 +238,20 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
-        new: Unchecked<Creation<OutageInput>>,
+        new: Body<OutageInput>,
     ) -> Result<Created<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let hotel = api_types::id_in_path(&hotel_id)?;
         let room = api_types::id_in_path(&room_id)?;
-        let OutageInput { from, to, reason } = api_types::read(&new)?;
+        let OutageInput { from, to, reason } = new.0;
         let nights = Nights { from, to };
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
         let WithETag { etag, value } = self.read(&caller, hotel, room).await?;
-        let location = format!("/v1/properties/{hotel}/rooms/{room}/outages/{from}");
+        let location = format!("/v1/hotels/{hotel}/rooms/{room}/outages/{from}");
         Ok(Created { location, etag, value })
     }
 
@@ -259,7 +259,7 @@ impl Api {
     ///
     /// Nights that are over stay out of order. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:hotel_id/rooms/:room_id/outages/:first_night",
+        path = "/hotels/:hotel_id/rooms/:room_id/outages/:first_night",
         method = "delete",
         operation_id = "endRoomOutage"
     )]
@@ -267,7 +267,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,

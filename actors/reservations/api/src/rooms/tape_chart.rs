@@ -23,7 +23,7 @@ struct RoomAssignment {
     from: Option<edge::Date>,
 }
 
-/// The rooms of a property, and their stays.
+/// The rooms of a hotel, and their stays.
 #[derive(Debug, Object)]
 struct TapeChart {
     /// By number.
@@ -90,11 +90,11 @@ impl Api {
     /// Get the tape chart
     ///
     /// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
-    #[oai(path = "/properties/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
+    #[oai(path = "/hotels/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,

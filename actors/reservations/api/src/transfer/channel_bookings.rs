@@ -70,12 +70,12 @@ struct ChannelReservation {
     virtual_card_total: Option<Money>,
     /// The first day on which that card can be charged. By default, the day of arrival.
     virtual_card_from: Option<edge::Date>,
-    /// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+    /// The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
     paid: Option<Money>,
-    /// The tourist tax within the totals. It replaces the property's own.
+    /// The tourist tax within the totals. It replaces the hotel's own.
     included_tourist_tax: Option<Money>,
     /// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
-    /// and the totals do not contain it. By default it is as in the property's own prices.
+    /// and the totals do not contain it. By default it is as in the hotel's own prices.
     tourist_tax: Option<ChannelTouristTax>,
     /// The portal's commission. It is credited to the portal's account.
     commission: Option<Money>,
@@ -107,7 +107,7 @@ struct ChannelGuest {
 /// One room of a portal's reservation.
 #[derive(Object)]
 struct ChannelStay {
-    /// The room type. If the property has none with this id, staff maps it.
+    /// The room type. If the hotel has none with this id, staff maps it.
     #[oai(validator(max_length = 100))]
     room_type_id: String,
     /// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room type.
@@ -251,7 +251,7 @@ impl ApiResponse for Delivered {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// Deliver a portal's reservation
     ///
@@ -266,9 +266,9 @@ impl Api {
     /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
     /// and `If-Match` takes its `ETag`.
     ///
-    /// A reservation that another client or the property's connection has delivered gets 403, unless the token also has `desk:write`.
+    /// A reservation that another client or the hotel's connection has delivered gets 403, unless the token also has `desk:write`.
     #[oai(
-        path = "/properties/:hotel_id/channel-reservations/:channel/:external_id",
+        path = "/hotels/:hotel_id/channel-reservations/:channel/:external_id",
         method = "put",
         operation_id = "putChannelReservation"
     )]
@@ -276,7 +276,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CHANNEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
@@ -324,17 +324,17 @@ impl Api {
 
     /// Get a portal's reservation
     ///
-    /// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
+    /// With `channel:write`, one that you have delivered; with `reservations:read`, any of the hotel's. The further parts of a long
     /// or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
     #[oai(
-        path = "/properties/:hotel_id/channel-reservations/:channel/:external_id",
+        path = "/hotels/:hotel_id/channel-reservations/:channel/:external_id",
         method = "get",
         operation_id = "getChannelReservation"
     )]
     async fn get(
         &self,
         #[oai(scope = "scope::CHANNEL_WRITE", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]

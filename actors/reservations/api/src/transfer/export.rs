@@ -18,7 +18,7 @@ use crate::{Shared, Tag};
 
 /// The paths that take bodies of [`IMPORT_BYTES_MAX`].
 pub const IMPORT_PATHS: [&str; 2] =
-    ["/v1/properties/:hotel_id/export/records", "/v1/properties/:hotel_id/export/invoices"];
+    ["/v1/hotels/:hotel_id/export/records", "/v1/hotels/:hotel_id/export/invoices"];
 /// An invoice for 1,000 stays, or the folio of 50 rooms, exceeds the usual limit.
 pub const IMPORT_BYTES_MAX: usize = 16 << 20;
 
@@ -38,7 +38,7 @@ enum OriginalRecordKind {
     Sale,
 }
 
-/// A record of a property, in the form that an import takes over.
+/// A record of a hotel, in the form that an import takes over.
 #[derive(Object)]
 struct OriginalRecord {
     /// Its kind.
@@ -86,14 +86,14 @@ struct InvoiceRecords {
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Exports")]
 impl Api {
-    /// Export a property
+    /// Export a hotel
     ///
     /// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
-    #[oai(path = "/properties/:hotel_id/export/hotel.jsonl", method = "get", operation_id = "exportProperty")]
+    #[oai(path = "/hotels/:hotel_id/export/hotel.jsonl", method = "get", operation_id = "exportHotel")]
     async fn hotel(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<JsonLines, ApiError> {
         let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
@@ -126,14 +126,14 @@ impl Api {
     /// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
     /// is in the security log.
     #[oai(
-        path = "/properties/:hotel_id/export/reservations",
+        path = "/hotels/:hotel_id/export/reservations",
         method = "get",
         operation_id = "exportReservations"
     )]
     async fn reservations(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -179,11 +179,11 @@ impl Api {
     /// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
     /// order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
     /// sign-in, and is in the security log.
-    #[oai(path = "/properties/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
+    #[oai(path = "/hotels/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
     async fn records(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -223,16 +223,16 @@ impl Api {
 
     /// Import the records of an export
     ///
-    /// For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
+    /// For managers of the same hotel on another server, after its rooms. The entries of accounts come after the invoices. Records
     /// keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
     ///
-    /// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+    /// A hotel that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
     /// Records from a release with another archive version are refused: upgrade the older server first.
-    #[oai(path = "/properties/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
+    #[oai(path = "/hotels/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
     async fn import(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         records: Unread<OriginalRecords>,
     ) -> Result<Json<OriginalRecordsResult>, ApiError> {
@@ -249,11 +249,11 @@ impl Api {
     ///
     /// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
     /// sign-in, and is in the security log.
-    #[oai(path = "/properties/:hotel_id/export/invoices", method = "get", operation_id = "exportInvoices")]
+    #[oai(path = "/hotels/:hotel_id/export/invoices", method = "get", operation_id = "exportInvoices")]
     async fn invoices(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
@@ -292,17 +292,13 @@ impl Api {
 
     /// Import the invoices of an export
     ///
-    /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+    /// For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it changes nothing.
     /// The body can have 16 MiB.
-    #[oai(
-        path = "/properties/:hotel_id/export/invoices",
-        method = "post",
-        operation_id = "importInvoiceRecords"
-    )]
+    #[oai(path = "/hotels/:hotel_id/export/invoices", method = "post", operation_id = "importInvoiceRecords")]
     async fn import_invoices(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         records: Unread<InvoiceRecords>,
     ) -> Result<NoContent, ApiError> {

@@ -1,4 +1,4 @@
-//! A reservation in the export of a property, for people and other programs. An import reads the original records instead.
+//! A reservation in the export of a hotel, for people and other programs. An import reads the original records instead.
 
 mod write;
 
@@ -9,7 +9,7 @@ use poem_openapi::{Enum, Object};
 use crate::ReservationStatus;
 use crate::reservation::stays::StayStatus;
 
-/// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
+/// A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor units.
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct ReservationRecord {

@@ -77,7 +77,7 @@ struct ReservationImportResult {
     imported: bool,
     /// The number of valid reservations that are new.
     created: u32,
-    /// The number of reservations that the property has already.
+    /// The number of reservations that the hotel has already.
     unchanged: u32,
     /// The rows that cannot be imported.
     errors: Vec<ReservationImportError>,
@@ -161,7 +161,7 @@ impl ReservationImport {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// Import reservations
     ///
@@ -174,14 +174,14 @@ impl Api {
     /// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also
     /// needs `reservations:read`.
     #[oai(
-        path = "/properties/:hotel_id/reservations/import",
+        path = "/hotels/:hotel_id/reservations/import",
         method = "post",
         operation_id = "importReservations"
     )]
     async fn import(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// If true, nothing changes: the response is the result that the import would have
         #[oai(default)]

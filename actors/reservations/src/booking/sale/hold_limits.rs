@@ -163,8 +163,8 @@ pub(in crate::booking) fn check(
     let share = network(turn, quote, address).map(|network| (network, network_rooms_max(turn, quote.hotel)));
     let has_network = share.is_some();
     let address = address.unwrap_or_default();
-    let rooms_max = settings.address_property_rooms_max;
-    let room_nights_max = settings.address_property_room_nights_max;
+    let rooms_max = settings.address_hotel_rooms_max;
+    let room_nights_max = settings.address_hotel_room_nights_max;
     let hold_rooms_max = share.map_or(rooms_max, |(_, limit)| limit.min(rooms_max));
     if quote.rooms > hold_rooms_max || (has_network && room_nights > room_nights_max) {
         return Err(Refusal::UnusuallyLarge { rooms_max: hold_rooms_max, room_nights_max });

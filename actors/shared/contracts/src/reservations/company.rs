@@ -55,7 +55,7 @@ pub struct CompanyDetails {
     /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[input(Option<Email>)]
     pub email: Option<String>,
-    /// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    /// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     #[input(Option<Language>)]
     pub language: Option<String>,
     /// Its order number or cost centre, which its invoices state.
@@ -73,7 +73,7 @@ pub struct CompanyDetails {
     /// The private rate plans that it can book, besides the public ones.
     #[input(List<RatePlanId, 0, 200>, name = "rate_plan_ids", default)]
     pub rate_plans: Vec<RatePlanId>,
-    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    /// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     #[input(Option<PromotionCode>, name = "promo_code")]
     pub code: Option<String>,
     /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.

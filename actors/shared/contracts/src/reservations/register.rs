@@ -27,7 +27,7 @@ pub struct Registration {
     pub people: Vec<RegisteredPerson>,
 }
 
-/// A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+/// A person in the guest register. The hotel's `guest_register` decides which details are required; the others are not stored.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct RegisteredPerson {
     /// All given names.
@@ -83,7 +83,7 @@ impl Sex {
 pub struct IdentityDocument {
     /// Its kind.
     pub kind: IdentityDocumentKind,
-    /// Its number. Without `desk:write` or `exports:read` at the property, or without a recent sign-in, it is read as `***` and at most
+    /// Its number. Without `desk:write` or `exports:read` at the hotel, or without a recent sign-in, it is read as `***` and at most
     /// its last three characters. Sending that back keeps the stored number.
     #[input(Text<1, 40>)]
     #[serde(serialize_with = "protocol::disclosure::document")]

@@ -47,7 +47,7 @@ pub struct Room {
 #[derive(Debug, Clone, Input)]
 #[input(name = "RoomCreate")]
 pub struct RoomInput {
-    /// As on the door. Unique in the property.
+    /// As on the door. Unique in the hotel.
     #[input(Text<1, ROOM_NUMBER_CHARS_MAX>)]
     pub number: String,
     /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.

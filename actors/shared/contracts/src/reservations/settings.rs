@@ -39,8 +39,8 @@ pub struct Settings {
     pub horizon_days: u32,
     /// The limit on unpaid reservations for an OAuth client that is not listed.
     pub client_unpaid_holds_default: u32,
-    /// The maximum number of unpaid rooms that one IP address can hold at a property at a time.
-    pub address_property_rooms_max: u32,
+    /// The maximum number of unpaid rooms that one IP address can hold at a hotel at a time.
+    pub address_hotel_rooms_max: u32,
     /// The maximum number of rooms that one email address, account or card can book at a hotel without
     /// paying.
     pub guest_unpaid_rooms_max: u32,
@@ -49,9 +49,9 @@ pub struct Settings {
     pub unguaranteed_rooms_percent: u8,
     /// Like `guest_unpaid_rooms_max`, but for the total number of room nights.
     pub guest_unpaid_room_nights_max: u32,
-    /// The maximum number of room nights of a visitor's hold. Within a day, an IP address can hold one and a half times as many at a property
+    /// The maximum number of room nights of a visitor's hold. Within a day, an IP address can hold one and a half times as many at a hotel
     /// without paying for them.
-    pub address_property_room_nights_max: u32,
+    pub address_hotel_room_nights_max: u32,
 }
 
 impl Default for Settings {
@@ -64,11 +64,11 @@ impl Default for Settings {
             // 18 months, rounded up.
             horizon_days: 550,
             client_unpaid_holds_default: 1_000,
-            address_property_rooms_max: 10,
+            address_hotel_rooms_max: 10,
             guest_unpaid_rooms_max: 8,
             unguaranteed_rooms_percent: 50,
             guest_unpaid_room_nights_max: 60,
-            address_property_room_nights_max: 120,
+            address_hotel_room_nights_max: 120,
         }
     }
 }

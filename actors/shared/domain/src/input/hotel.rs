@@ -8,11 +8,11 @@ use super::rate_plan::{self, RatePlanInput};
 use crate::identity::{self, Ids};
 use crate::{Extra, ExtraId, Hotel, RoomType};
 
-/// A property, with the members of an import line.
+/// A hotel, with the members of an import line.
 ///
 /// [`Self::resolve`] makes the hotel of it.
 #[derive(Debug, Clone, PartialEq, Input)]
-#[input(name = "Property", check = Self::check_names)]
+#[input(name = "Hotel", check = Self::check_names)]
 pub struct HotelInput {
     /// Without its room types.
     #[input(flatten)]
@@ -24,7 +24,7 @@ pub struct HotelInput {
 
 /// A room type. In an import, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, PartialEq, Input)]
-#[input(name = "PropertyRoomType", check = Self::check_names)]
+#[input(name = "HotelRoomType", check = Self::check_names)]
 pub struct RoomTypeInput {
     /// Without its rate plans.
     #[input(flatten)]

@@ -17,7 +17,7 @@ const UNROUNDED: Currency = Currency::EUR;
 
 /// A rate plan. In a request, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, PartialEq, Input)]
-#[input(name = "PropertyRatePlan")]
+#[input(name = "HotelRatePlan")]
 pub struct RatePlanInput {
     #[input(flatten)]
     pub plan: RatePlan,

@@ -7,12 +7,12 @@ use input::{Code, Faults, Input};
 use super::{TaxId, TaxName};
 use crate::{ExtraTax, Hotel, Percent, PricePart, TaxKind, TaxRule, TouristTax, slug};
 
-/// The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+/// The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
 /// have it. Responses have all members.
 #[derive(Debug, Clone, PartialEq, Eq, Input)]
 #[input(name = "ExtraTax", check = Self::check_complete)]
 pub struct ExtraTaxRule {
-    /// The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    /// The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
     #[input(Option<TaxId>)]
     id: Option<String>,
     /// The name that guests see. Required, unless there is only an `id`.

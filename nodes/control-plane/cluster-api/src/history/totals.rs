@@ -96,15 +96,15 @@ mod tests {
     use super::*;
 
     const TEXT: &str = r#"# TYPE auberge_http_requests_total counter
-auberge_http_requests_total{method="GET",route="/v1/hotels",status="200"} 90
+auberge_http_requests_total{method="GET",route="/v1/search/hotels",status="200"} 90
 auberge_http_requests_total{method="POST",route="/v1/payments",status="503"} 10
-auberge_http_request_seconds_bucket{method="GET",route="/v1/hotels",le="0.001"} 50
-auberge_http_request_seconds_bucket{method="GET",route="/v1/hotels",le="0.002"} 90
-auberge_http_request_seconds_bucket{method="GET",route="/v1/hotels",le="+Inf"} 90
+auberge_http_request_seconds_bucket{method="GET",route="/v1/search/hotels",le="0.001"} 50
+auberge_http_request_seconds_bucket{method="GET",route="/v1/search/hotels",le="0.002"} 90
+auberge_http_request_seconds_bucket{method="GET",route="/v1/search/hotels",le="+Inf"} 90
 auberge_http_request_seconds_bucket{method="POST",route="/v1/payments",le="0.001"} 0
 auberge_http_request_seconds_bucket{method="POST",route="/v1/payments",le="0.002"} 0
 auberge_http_request_seconds_bucket{method="POST",route="/v1/payments",le="+Inf"} 10
-auberge_http_request_seconds_sum{method="GET",route="/v1/hotels"} 0.1
+auberge_http_request_seconds_sum{method="GET",route="/v1/search/hotels"} 0.1
 auberge_log_write_seconds_bucket{le="0.001"} 4
 auberge_log_write_seconds_bucket{le="+Inf"} 4
 process_resident_memory_bytes 12345678

@@ -234,7 +234,7 @@ class AubergeTest {
             assertEquals(Instant.parse("2027-05-20T09:30:00Z"), reservation.createdAt());
             assertEquals(ReservationStatus.UNKNOWN, reservation.status());
             server.client().hotels().list(new ListHotelsParams().city("São Paulo").checkIn(reservation.checkIn()).limit(5));
-            assertEquals("/v1/hotels?city=S%C3%A3o%20Paulo&check_in=2027-06-01&limit=5", server.seen.get(1).target());
+            assertEquals("/v1/search/hotels?city=S%C3%A3o%20Paulo&check_in=2027-06-01&limit=5", server.seen.get(1).target());
         }
     }
 

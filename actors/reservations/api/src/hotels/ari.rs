@@ -21,7 +21,7 @@ const AMOUNTS_MAX: usize = 2_000_000;
 
 pub(crate) struct Api(pub Shared);
 
-/// The availability, rates and restrictions of a property.
+/// The availability, rates and restrictions of a hotel.
 #[derive(Debug, Object)]
 struct Ari {
     /// The currency of all amounts.
@@ -80,18 +80,18 @@ enum InexpressibleRuleKind {
     CompulsoryCharges,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// Get availability, rates and restrictions for a channel
     ///
     /// One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
     /// A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
-    /// again after midnight at the property, when advance-purchase windows move.
-    #[oai(path = "/properties/:hotel_id/ari", method = "get", operation_id = "getAri")]
+    /// again after midnight at the hotel, when advance-purchase windows move.
+    #[oai(path = "/hotels/:hotel_id/ari", method = "get", operation_id = "getAri")]
     async fn get(
         &self,
         #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,

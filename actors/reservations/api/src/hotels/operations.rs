@@ -1,4 +1,4 @@
-//! Operations on hotels and their room types, for staff. The API calls hotels properties.
+//! Operations on hotels and their room types, for staff.
 
 use api_types::{Creation, Members, Schema, Update, scope};
 use contracts::reservations::{GetManagedHotel, GetTaxProgress, ListManagedHotels, ManagedHotel, Refusal};
@@ -19,19 +19,19 @@ use super::entries::{Entries, Entry};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::tax_change::{TaxChange, TaxChangePreview};
-use super::warnings::{self, PropertyWarning};
+use super::warnings::{self, HotelWarning};
 use crate::{Shared, Tag, expected_version, problem};
 
-/// A property.
+/// A hotel.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "Property", skip_serializing_if_is_none)]
+#[oai(rename = "Hotel", skip_serializing_if_is_none)]
 struct HotelResponse {
     #[oai(flatten)]
     hotel: Members<HotelInput>,
     /// When it was last changed.
     updated_at: edge::Instant,
     /// Values of the location that do not fit the coordinates. Omitted if there are none.
-    warnings: Option<Vec<PropertyWarning>>,
+    warnings: Option<Vec<HotelWarning>>,
     /// Only in the response to a change with `dry_run`.
     tax_change: Option<TaxChangePreview>,
 }
@@ -57,13 +57,13 @@ pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
 
 pub(crate) struct Api(pub Shared);
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
-    /// Create a property
+    /// Create a hotel
     ///
     /// With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
     /// otherwise.
-    #[oai(path = "/properties", method = "post", operation_id = "createProperty")]
+    #[oai(path = "/hotels", method = "post", operation_id = "createHotel")]
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
@@ -75,17 +75,13 @@ impl Api {
         let call = caller.call().part(&edit.input.hotel.id.to_string());
         let created =
             hotels::save(&self.0.client, &call, None, edit).await.map_err(|why| rejection(why, ""))?;
-        Ok(Created::new(
-            format!("/v1/properties/{}", created.hotel.id),
-            created.version.into(),
-            created.into(),
-        ))
+        Ok(Created::new(format!("/v1/hotels/{}", created.hotel.id), created.version.into(), created.into()))
     }
 
-    /// List the properties that you manage
+    /// List the hotels that you manage
     ///
     /// Sorted by id, including those that cannot be booked.
-    #[oai(path = "/properties", method = "get", operation_id = "listProperties")]
+    #[oai(path = "/hotels", method = "get", operation_id = "listHotels")]
     async fn list(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
@@ -95,7 +91,7 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<HotelResponse>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
-        let operation = ("listProperties", updated_since);
+        let operation = ("listHotels", updated_since);
         let cursors = self.0.cursors.of(&caller);
         let after = cursors.decode::<HotelId>(&operation, cursor.0)?;
         // With a filter, larger pages need fewer calls. One more hotel shows whether there is a next page.
@@ -123,12 +119,12 @@ impl Api {
         }))
     }
 
-    /// Import properties
+    /// Import hotels
     ///
-    /// Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
+    /// Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
     /// each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
     /// object on each line (NDJSON, `application/x-ndjson`).
-    #[oai(path = "/properties/import", method = "post", operation_id = "importProperties")]
+    #[oai(path = "/hotels/import", method = "post", operation_id = "importHotels")]
     async fn import(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
@@ -140,31 +136,31 @@ impl Api {
         import(&self.0, &call, items.0).await.map(Json)
     }
 
-    /// Get a property
+    /// Get a hotel
     ///
     /// With all of its room types and rate plans, including those that are off sale.
-    #[oai(path = "/properties/:hotel_id", method = "get", operation_id = "getProperty")]
+    #[oai(path = "/hotels/:hotel_id", method = "get", operation_id = "getHotel")]
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         self.read(&caller.call(), &hotel_id).await.map(with_etag)
     }
 
-    /// Change a property
+    /// Change a hotel
     ///
     /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
     /// open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
-    #[oai(path = "/properties/:hotel_id", method = "patch", operation_id = "updateProperty")]
+    #[oai(path = "/hotels/:hotel_id", method = "patch", operation_id = "updateHotel")]
     async fn update(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        /// If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
+        /// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
         #[oai(default)]
         dry_run: Parameter<bool>,
         change: Unchecked<Update<HotelInput>, true>,
@@ -197,12 +193,12 @@ impl Api {
 
     /// Get the progress of a change of taxes
     ///
-    /// After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
-    #[oai(path = "/properties/:hotel_id/tax-change", method = "get", operation_id = "getTaxChange")]
+    /// After a hotel's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+    #[oai(path = "/hotels/:hotel_id/tax-change", method = "get", operation_id = "getTaxChange")]
     async fn get_tax_change(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
     ) -> Result<Json<TaxChange>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
@@ -212,11 +208,11 @@ impl Api {
     /// List the room types
     ///
     /// Including those that are off sale.
-    #[oai(path = "/properties/:hotel_id/room-types", method = "get", operation_id = "listRoomTypes")]
+    #[oai(path = "/hotels/:hotel_id/room-types", method = "get", operation_id = "listRoomTypes")]
     async fn list_room_types(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -226,13 +222,13 @@ impl Api {
 
     /// Add a room type
     ///
-    /// With its rate plans. The `ETag` is the version of the property.
-    #[oai(path = "/properties/:hotel_id/room-types", method = "post", operation_id = "createRoomType")]
+    /// With its rate plans. The `ETag` is the version of the hotel.
+    #[oai(path = "/hotels/:hotel_id/room-types", method = "post", operation_id = "createRoomType")]
     async fn add_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
@@ -246,21 +242,17 @@ impl Api {
         let id = id.map(|id| id.to_string()).unwrap_or_default();
         let WithETag { etag, value } =
             Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
-        Ok(Created { location: format!("/v1/properties/{}/room-types/{id}", stored.hotel.id), etag, value })
+        Ok(Created { location: format!("/v1/hotels/{}/room-types/{id}", stored.hotel.id), etag, value })
     }
 
     /// Get a room type
     ///
-    /// With its rate plans. The `ETag` is the version of the property.
-    #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id",
-        method = "get",
-        operation_id = "getRoomType"
-    )]
+    /// With its rate plans. The `ETag` is the version of the hotel.
+    #[oai(path = "/hotels/:hotel_id/room-types/:room_type_id", method = "get", operation_id = "getRoomType")]
     async fn get_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -272,7 +264,7 @@ impl Api {
     ///
     /// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id",
+        path = "/hotels/:hotel_id/room-types/:room_type_id",
         method = "patch",
         operation_id = "updateRoomType"
     )]
@@ -280,7 +272,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,

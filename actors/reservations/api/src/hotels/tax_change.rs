@@ -1,4 +1,4 @@
-//! The effect of a property's new taxes on its reservations.
+//! The effect of a hotel's new taxes on its reservations.
 
 use api_types::Balance;
 use contracts::reservations::{RetaxedReservation, TaxPreview, TaxProgress};
@@ -45,7 +45,7 @@ impl TaxChangePreview {
     }
 }
 
-/// The progress of the latest change of a property's taxes.
+/// The progress of the latest change of a hotel's taxes.
 #[derive(Debug, Clone, Object)]
 pub(super) struct TaxChange {
     /// The number of reservations that have got other taxes.

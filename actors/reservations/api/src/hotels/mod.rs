@@ -1,4 +1,4 @@
-//! Hotels with their room types and calendars, for staff. The API calls them properties.
+//! Hotels with their room types and calendars, for staff.
 
 pub(super) mod ari;
 pub(super) mod calendar;

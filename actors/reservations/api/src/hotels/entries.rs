@@ -217,7 +217,7 @@ impl<'a> Entries<'a> {
         let entry = self.namesake(&stored, &new)?;
         let room_type = self.room_type.map(|id| format!("/room-types/{id}")).unwrap_or_default();
         let id = edge::path_segment(&entry.id());
-        let location = format!("/v1/properties/{}{room_type}/{}/{id}", self.hotel, T::SEGMENT);
+        let location = format!("/v1/hotels/{}{room_type}/{}/{id}", self.hotel, T::SEGMENT);
         Ok(Created::new(location, stored.version.into(), body(entry)))
     }
 
@@ -337,7 +337,7 @@ fn position<T: Entry>(list: &[T], id: &str) -> Result<usize, ApiError> {
 }
 
 fn missing() -> ApiError {
-    ApiError::not_found("The property has nothing with this id.")
+    ApiError::not_found("The hotel has nothing with this id.")
 }
 
 fn body<T: Entry>(entry: T) -> Shown<T> {

@@ -1,4 +1,4 @@
-//! Warnings about the location of a property.
+//! Warnings about the location of a hotel.
 
 use domain::Hotel;
 use gazetteer::{Cities, Whereabouts};
@@ -6,7 +6,7 @@ use poem_openapi::Object;
 
 /// A value that was accepted, but is probably wrong.
 #[derive(Debug, Clone, Object)]
-pub struct PropertyWarning {
+pub struct HotelWarning {
     /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
     pub pointer: String,
     /// Why the value is doubtful.
@@ -14,7 +14,7 @@ pub struct PropertyWarning {
 }
 
 /// `None` if there is no warning.
-pub(crate) fn of(hotel: &Hotel) -> Option<Vec<PropertyWarning>> {
+pub(crate) fn of(hotel: &Hotel) -> Option<Vec<HotelWarning>> {
     let doubts = Cities::new().doubts(&Whereabouts {
         city: &hotel.city,
         country: &hotel.country,
@@ -23,6 +23,6 @@ pub(crate) fn of(hotel: &Hotel) -> Option<Vec<PropertyWarning>> {
     });
     let warnings = doubts
         .into_iter()
-        .map(|doubt| PropertyWarning { pointer: format!("/{}", doubt.field), detail: doubt.why });
+        .map(|doubt| HotelWarning { pointer: format!("/{}", doubt.field), detail: doubt.why });
     Some(warnings.collect::<Vec<_>>()).filter(|warnings| !warnings.is_empty())
 }

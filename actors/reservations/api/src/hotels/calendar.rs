@@ -123,9 +123,9 @@ struct RoomTypeCalendar {
     nights: Vec<CalendarNight>,
 }
 
-/// Changes to the calendars of a property: at most 5,000 updates.
+/// Changes to the calendars of a hotel: at most 5,000 updates.
 #[derive(Debug, Object)]
-struct PropertyCalendarUpdate {
+struct HotelCalendarUpdate {
     /// The room types that change.
     #[oai(validator(min_items = 1, max_items = 50))]
     room_types: Vec<RoomTypeCalendarUpdate>,
@@ -142,20 +142,20 @@ struct RoomTypeCalendarUpdate {
     updates: Vec<CalendarUpdate>,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// Get the calendar of a room type
     ///
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/calendar",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/calendar",
         method = "get",
         operation_id = "getCalendar"
     )]
     async fn get(
         &self,
         #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -180,14 +180,14 @@ impl Api {
     ///
     /// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/calendar",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/calendar",
         method = "put",
         operation_id = "setCalendar"
     )]
     async fn put(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -203,11 +203,11 @@ impl Api {
     /// Get the calendar of all room types
     ///
     /// Rates, availability and restrictions for at most 732 nights. There is one page.
-    #[oai(path = "/properties/:hotel_id/calendar", method = "get", operation_id = "getPropertyCalendar")]
+    #[oai(path = "/hotels/:hotel_id/calendar", method = "get", operation_id = "getHotelCalendar")]
     async fn get_all(
         &self,
         #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
@@ -233,13 +233,13 @@ impl Api {
     ///
     /// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
     /// prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
-    #[oai(path = "/properties/:hotel_id/calendar", method = "put", operation_id = "setPropertyCalendar")]
+    #[oai(path = "/hotels/:hotel_id/calendar", method = "put", operation_id = "setHotelCalendar")]
     async fn put_all(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
-        change: MergePatch<PropertyCalendarUpdate>,
+        change: MergePatch<HotelCalendarUpdate>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let mut edits = Vec::new();
@@ -325,6 +325,6 @@ impl CalendarNight {
     }
 }
 
-fn ids(property: &str, room_type: &str) -> Result<(HotelId, RoomTypeId), ApiError> {
-    Ok((api_types::id_in_path(property)?, api_types::id_in_path(room_type)?))
+fn ids(hotel_id: &str, room_type: &str) -> Result<(HotelId, RoomTypeId), ApiError> {
+    Ok((api_types::id_in_path(hotel_id)?, api_types::id_in_path(room_type)?))
 }

@@ -1,4 +1,4 @@
-//! The body of an import: a JSON array of properties, or a property on each line (NDJSON), as exports and log tools
+//! The body of an import: a JSON array of hotels, or a hotel on each line (NDJSON), as exports and log tools
 //! write. The client's content type is ignored.
 
 use edge::{ApiError, Problem, array_items, problem_types};
@@ -9,19 +9,19 @@ use poem_openapi::{ApiExtractor, ExtractParamOptions};
 
 use super::import::{BYTES_MAX, ITEMS_MAX};
 
-type PropertyCreate = api_types::Creation<domain::input::HotelInput>;
+type HotelCreate = api_types::Creation<domain::input::HotelInput>;
 
-/// The JSON text of each property with its number from 1: its position in the array, or its line.
+/// The JSON text of each hotel with its number from 1: its position in the array, or its line.
 pub(crate) struct ImportItems(pub Vec<(u32, String)>);
 
 impl<'a> ApiExtractor<'a> for ImportItems {
-    edge::request_body!(PropertyCreate);
+    edge::request_body!(HotelCreate);
 
     /// NDJSON is not in the document: some generators refuse a document with a media type that they do not know.
     fn request_meta() -> Option<MetaRequest> {
         let schema = MetaSchema {
-            description: Some("The properties to create or to update."),
-            items: Some(Box::new(PropertyCreate::schema_ref())),
+            description: Some("The hotels to create or to update."),
+            items: Some(Box::new(HotelCreate::schema_ref())),
             min_items: Some(1),
             max_items: Some(ITEMS_MAX),
             ..MetaSchema::new("array")
@@ -51,7 +51,7 @@ impl<'a> ApiExtractor<'a> for ImportItems {
         let numbered = (1u32..).zip(items).filter(|(_, item)| !item.trim().is_empty());
         let items: Vec<_> = numbered.map(|(number, item)| (number, item.to_owned())).collect();
         if items.is_empty() {
-            return Err(ApiError::bad_request("The body contains no property.").into());
+            return Err(ApiError::bad_request("The body contains no hotel.").into());
         }
         Ok(Self(items))
     }

@@ -14,20 +14,20 @@ use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// List the rate plans of a room type
     ///
     /// Including those that are off sale.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/rate-plans",
         method = "get",
         operation_id = "listRatePlans"
     )]
     async fn list_rate_plans(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -44,7 +44,7 @@ impl Api {
     ///
     /// Its name must differ from those of the other rate plans of the room type that are on sale.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/rate-plans",
         method = "post",
         operation_id = "createRatePlan"
     )]
@@ -52,7 +52,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -66,16 +66,16 @@ impl Api {
 
     /// Get a rate plan
     ///
-    /// The `ETag` is the version of the property.
+    /// The `ETag` is the version of the hotel.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
         method = "get",
         operation_id = "getRatePlan"
     )]
     async fn get_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -92,7 +92,7 @@ impl Api {
     ///
     /// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
         method = "patch",
         operation_id = "updateRatePlan"
     )]
@@ -100,7 +100,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -118,7 +118,7 @@ impl Api {
     ///
     /// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        path = "/hotels/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
         method = "delete",
         operation_id = "deleteRatePlan"
     )]
@@ -126,7 +126,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
@@ -142,11 +142,11 @@ impl Api {
     /// List the extras
     ///
     /// In the order in which guests see them.
-    #[oai(path = "/properties/:hotel_id/extras", method = "get", operation_id = "listExtras")]
+    #[oai(path = "/hotels/:hotel_id/extras", method = "get", operation_id = "listExtras")]
     async fn list_extras(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -156,13 +156,13 @@ impl Api {
 
     /// Add an extra
     ///
-    /// Its name must be new. A property has at most 20.
-    #[oai(path = "/properties/:hotel_id/extras", method = "post", operation_id = "createExtra")]
+    /// Its name must be new. A hotel has at most 20.
+    #[oai(path = "/hotels/:hotel_id/extras", method = "post", operation_id = "createExtra")]
     async fn add_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Unchecked<Creation<Extra>>,
     ) -> Result<Created<Schema<Extra>>, ApiError> {
@@ -172,12 +172,12 @@ impl Api {
 
     /// Get an extra
     ///
-    /// The `ETag` is the version of the property.
-    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "get", operation_id = "getExtra")]
+    /// The `ETag` is the version of the hotel.
+    #[oai(path = "/hotels/:hotel_id/extras/:extra_id", method = "get", operation_id = "getExtra")]
     async fn get_extra(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The extra
         extra_id: Path<String>,
@@ -188,12 +188,12 @@ impl Api {
     /// Change an extra
     ///
     /// It keeps its id under another name. Reservations keep the price that they have booked.
-    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "patch", operation_id = "updateExtra")]
+    #[oai(path = "/hotels/:hotel_id/extras/:extra_id", method = "patch", operation_id = "updateExtra")]
     async fn update_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The extra
         extra_id: Path<String>,
@@ -206,12 +206,12 @@ impl Api {
     /// Remove an extra
     ///
     /// Reservations that have it keep it.
-    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "delete", operation_id = "deleteExtra")]
+    #[oai(path = "/hotels/:hotel_id/extras/:extra_id", method = "delete", operation_id = "deleteExtra")]
     async fn remove_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The extra
         extra_id: Path<String>,
@@ -223,15 +223,11 @@ impl Api {
     /// List the promotion codes
     ///
     /// Including those that have expired.
-    #[oai(
-        path = "/properties/:hotel_id/promotion-codes",
-        method = "get",
-        operation_id = "listPromotionCodes"
-    )]
+    #[oai(path = "/hotels/:hotel_id/promotion-codes", method = "get", operation_id = "listPromotionCodes")]
     async fn list_promotions(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
@@ -241,17 +237,13 @@ impl Api {
 
     /// Add a promotion code
     ///
-    /// The code must be new, and is its id. A property has at most 100.
-    #[oai(
-        path = "/properties/:hotel_id/promotion-codes",
-        method = "post",
-        operation_id = "createPromotionCode"
-    )]
+    /// The code must be new, and is its id. A hotel has at most 100.
+    #[oai(path = "/hotels/:hotel_id/promotion-codes", method = "post", operation_id = "createPromotionCode")]
     async fn add_promotion(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         new: Unchecked<Creation<PromotionRule>>,
     ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
@@ -261,16 +253,16 @@ impl Api {
 
     /// Get a promotion code
     ///
-    /// The `ETag` is the version of the property.
+    /// The `ETag` is the version of the hotel.
     #[oai(
-        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        path = "/hotels/:hotel_id/promotion-codes/:promo_code",
         method = "get",
         operation_id = "getPromotionCode"
     )]
     async fn get_promotion(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The promotion code
         promo_code: Path<String>,
@@ -282,7 +274,7 @@ impl Api {
     ///
     /// To replace `percent` by `amount`, or the other way round, set the old one to null.
     #[oai(
-        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        path = "/hotels/:hotel_id/promotion-codes/:promo_code",
         method = "patch",
         operation_id = "updatePromotionCode"
     )]
@@ -290,7 +282,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The promotion code
         promo_code: Path<String>,
@@ -304,7 +296,7 @@ impl Api {
     ///
     /// Reservations that have it keep their prices.
     #[oai(
-        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        path = "/hotels/:hotel_id/promotion-codes/:promo_code",
         method = "delete",
         operation_id = "deletePromotionCode"
     )]
@@ -312,7 +304,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The property
+        /// The hotel
         hotel_id: Path<String>,
         /// The promotion code
         promo_code: Path<String>,

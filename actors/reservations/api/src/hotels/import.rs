@@ -12,7 +12,7 @@ use protocol::Slot;
 use use_cases::hotels::{self, Imported};
 
 use super::operations::rejection;
-use super::warnings::{self, PropertyWarning};
+use super::warnings::{self, HotelWarning};
 use crate::Shared;
 
 /// The most items of a request.
@@ -41,16 +41,16 @@ pub enum ImportStatus {
 pub struct ImportResult {
     /// The number of the item, from 1: its position in the array, or its line.
     pub line: u32,
-    /// The property's reference, if the item could be read.
+    /// The hotel's reference, if the item could be read.
     pub reference: Option<String>,
-    /// The property's id, if the item could be read.
+    /// The hotel's id, if the item could be read.
     pub hotel_id: Option<String>,
     /// The outcome.
     pub status: ImportStatus,
     /// Why it failed.
     pub problem: Option<ImportProblem>,
     /// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
-    pub warnings: Option<Vec<PropertyWarning>>,
+    pub warnings: Option<Vec<HotelWarning>>,
 }
 
 /// Why an item failed: the problem that a request for it alone would have returned.
@@ -103,11 +103,11 @@ impl From<Problem> for ImportProblem {
 pub struct ImportResults {
     /// In the order of the request, without empty lines.
     pub items: Vec<ImportResult>,
-    /// How many properties were created.
+    /// How many hotels were created.
     pub created: u32,
-    /// How many properties were updated.
+    /// How many hotels were updated.
     pub updated: u32,
-    /// How many properties were already as described.
+    /// How many hotels were already as described.
     pub unchanged: u32,
     /// How many items failed.
     pub failed: u32,
@@ -120,7 +120,7 @@ pub(crate) async fn import(
 ) -> Result<ImportResults, ApiError> {
     if items.len() > ITEMS_MAX {
         return Err(Problem::new(&problem_types::TOO_LARGE)
-            .detail("A request takes at most 200 properties.")
+            .detail("A request takes at most 200 hotels.")
             .into());
     }
     api_types::claim_key(&shared.client, call, Slot::default()).await?;
