@@ -162,20 +162,6 @@ async fn llms_txt_lists_pages_that_exist() {
 }
 
 #[test]
-fn every_version_of_the_api_is_in_its_changelog() {
-    let file = test_support::workspace().join("openapi/guides/changelog.md");
-    let text = std::fs::read_to_string(file).unwrap();
-    for version in edge::ApiVersion::all() {
-        let heading = format!("\n## {}\n", version.as_str());
-        assert!(
-            text.contains(&heading),
-            "openapi/guides/changelog.md does not describe {}",
-            version.as_str()
-        );
-    }
-}
-
-#[test]
 fn the_guide_lists_all_event_types() {
     let guide = include_str!("../../openapi/guides/events.md");
     let table: String = guide.lines().filter(|line| line.starts_with("| `")).collect();

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::conformance::documents::documents;
 
-/// Who sends a value. Clients may have to send more only in a new major version, and servers may not send less.
+/// Who sends a value. Clients may not have to send more, and servers may not send less.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Sender {
     Client,
@@ -29,7 +29,24 @@ fn breaking_changes(old: &Value, new: &Value) -> Vec<String> {
             comparison.operation(operation, &new["paths"][path][method]);
         }
     }
+    comparison.scopes();
     comparison.found.into_iter().collect()
+}
+
+/// Finds the problem types that are gone or have another status. Each line of a table begins like `404 not-found:`.
+fn lost_problem_types<'a>(old: &'a str, new: &'a str) -> Vec<&'a str> {
+    let types = |table: &'a str| table.lines().filter_map(|line| Some(line.split_once(':')?.0));
+    types(old).filter(|kind| !types(new).any(|now| now == *kind)).collect()
+}
+
+/// The scopes of a token that satisfies a security requirement, each with its scheme.
+fn rights(requirement: &Value) -> BTreeSet<String> {
+    let mut rights = BTreeSet::new();
+    for (scheme, scopes) in requirement.as_object().unwrap() {
+        rights.insert(scheme.clone());
+        rights.extend(scopes.as_array().unwrap().iter().map(|scope| scope.as_str().unwrap().to_owned()));
+    }
+    rights
 }
 
 impl Comparison<'_> {
@@ -39,11 +56,36 @@ impl Comparison<'_> {
         }
     }
 
+    /// Clients ask for their scopes by name.
+    fn scopes(&mut self) {
+        const FLOWS: &str = "/components/securitySchemes/oauth2/flows";
+        let (old, new) = (self.old.pointer(FLOWS).unwrap(), self.new.pointer(FLOWS).unwrap());
+        for (name, flow) in old.as_object().unwrap() {
+            for scope in flow["scopes"].as_object().unwrap().keys() {
+                self.report(new[name]["scopes"][scope].is_null(), scope, "the scope was removed");
+            }
+        }
+    }
+
+    /// Each caller that was admitted still is. An operation without requirements admits everybody.
+    fn security(&mut self, name: &str, old: &Value, new: &Value) {
+        let alternatives = |security: &Value| match security.as_array().filter(|all| !all.is_empty()) {
+            Some(all) => all.iter().map(rights).collect(),
+            None => vec![BTreeSet::new()],
+        };
+        let needed = alternatives(new);
+        for held in alternatives(old) {
+            let is_admitted = needed.iter().any(|needed| needed.is_subset(&held));
+            self.report(!is_admitted, name, &format!("refuses callers with {held:?}"));
+        }
+    }
+
     fn operation(&mut self, old: &Value, new: &Value) {
         let name = old["operationId"].as_str().unwrap();
         if new["operationId"] != name {
             return self.report(true, name, "was removed or renamed");
         }
+        self.security(name, &old["security"], &new["security"]);
         self.parameters(name, &old["parameters"], &new["parameters"]);
         let (old_body, new_body) = (&old["requestBody"], &new["requestBody"]);
         self.report(new_body["required"] == true && old_body["required"] != true, name, "requires a body");
@@ -118,7 +160,18 @@ impl Comparison<'_> {
             self.bounds(at, old, new);
         }
         self.members(at, old, new, sender);
+        self.variants(at, old, new, sender);
         self.schema(&format!("{at}[]"), &old["items"], &new["items"], sender);
+    }
+
+    /// The variants of a union, such as the event types. There may be new ones.
+    fn variants(&mut self, at: &str, old: &Value, new: &Value, sender: Sender) {
+        for (name, target) in old["discriminator"]["mapping"].as_object().into_iter().flatten() {
+            match &new["discriminator"]["mapping"][name] {
+                Value::Null => self.report(true, at, &format!("the type {name} was removed")),
+                now => self.schema(at, &json!({ "$ref": target }), &json!({ "$ref": now }), sender),
+            }
+        }
     }
 
     /// Bounds of what clients send can only become wider.
@@ -165,23 +218,56 @@ fn current() -> Value {
     serde_json::from_str(&text).unwrap()
 }
 
+fn read(path: &str) -> String {
+    std::fs::read_to_string(test_support::workspace().join(path)).unwrap()
+}
+
 #[test]
-fn a_breaking_change_needs_a_new_major_version() {
-    let released =
-        std::fs::read_to_string(test_support::workspace().join("openapi/released/auberge.json")).unwrap();
-    let (released, current): (Value, _) = (serde_json::from_str(&released).unwrap(), current());
-    let major = |document: &Value| {
-        let version = document["info"]["version"].as_str().unwrap();
-        version.split('.').next().unwrap().parse::<u32>().unwrap()
-    };
-    if major(&current) == major(&released) {
-        let found = breaking_changes(&released, &current);
-        assert!(
-            found.is_empty(),
-            "these changes break clients of the last release (docs/internals/extending.md, \"Change the REST API\"):\n{}",
-            found.join("\n")
-        );
+fn the_version_of_the_documents_is_that_of_the_paths() {
+    let document = current();
+    let prefix = format!("/v{}/", document["info"]["version"].as_str().unwrap());
+    for path in document["paths"].as_object().unwrap().keys() {
+        // OAuth's specifications have no versions in paths.
+        let starts = [&prefix, "/oauth/", "/.well-known/"];
+        assert!(starts.iter().any(|start| path.starts_with(start)), "{path}");
     }
+}
+
+#[test]
+fn the_api_only_grows() {
+    let released = serde_json::from_str(&read("openapi/released/auberge.json")).unwrap();
+    let mut found = breaking_changes(&released, &current());
+    let (old, new) = (read("openapi/released/problems.txt"), read("tests/goldens/problems.txt"));
+    found.extend(
+        lost_problem_types(&old, &new).iter().map(|kind| format!("{kind}: the problem type is gone")),
+    );
+    assert!(
+        found.is_empty(),
+        "these changes break clients of the last release (docs/internals/extending.md, \"Change the REST API\"):\n{}",
+        found.join("\n")
+    );
+}
+
+#[test]
+fn a_problem_type_keeps_its_name_and_status() {
+    let old = "404 not-found: Not found\n409 sold-out: Sold out\n409 taken: Taken";
+    let new = "400 new: New\n404 not-found: Another title\n422 sold-out: Sold out";
+    assert_eq!(lost_problem_types(old, new), ["409 sold-out", "409 taken"]);
+}
+
+#[test]
+fn a_scope_stays() {
+    let old = current();
+    let mut new = old.clone();
+    let flow = &mut new["components"]["securitySchemes"]["oauth2"]["flows"]["clientCredentials"];
+    flow["scopes"].as_object_mut().unwrap().remove("folio:write");
+    assert_eq!(breaking_changes(&old, &new), ["folio:write: the scope was removed"]);
+
+    let mut new = old.clone();
+    let security = &mut new["paths"]["/v1/reservations/{reservation_id}/folio/lines"]["post"]["security"];
+    security.as_array_mut().unwrap().retain(|one| one["oauth2"] != json!(["folio:write"]));
+    let expected = r#"createFolioLine: refuses callers with {"folio:write", "oauth2"}"#;
+    assert_eq!(breaking_changes(&old, &new), [expected]);
 }
 
 #[test]
@@ -201,13 +287,20 @@ fn breaking_changes_are_found_and_additions_are_not() {
         schemas["ReservationStatus"]["x-extensible-enum"].as_array_mut().unwrap().push(json!("new"));
         path["post"]["responses"]["418"] = json!({ "description": "A teapot" });
         path["post"]["requestBody"]["content"]["text/plain"] = json!({ "schema": { "type": "string" } });
+        schemas["Event"]["discriminator"]["mapping"]["new.created"] = json!("#/components/schemas/Money");
         path["put"] = json!({ "operationId": "new" });
     });
     assert_eq!(additions, Vec::<String>::new());
 
     /// Edits the schemas and a path.
     type Edit<'a> = &'a dyn Fn(&mut Value, &mut Value);
-    let edits: [(&str, Edit<'_>); 10] = [
+    let edits: [(&str, Edit<'_>); 12] = [
+        ("Event: the type stay.checked_in was removed", &|schemas, _| {
+            schemas["Event"]["discriminator"]["mapping"].as_object_mut().unwrap().remove("stay.checked_in");
+        }),
+        ("EventStay.reservation_id: was removed", &|schemas, _| {
+            schemas["EventStay"]["properties"].as_object_mut().unwrap().remove("reservation_id");
+        }),
         ("ReservationStatus: refuses values that it accepted", &|schemas, _| {
             schemas["ReservationStatus"]["x-extensible-enum"].as_array_mut().unwrap().pop();
         }),

@@ -122,11 +122,6 @@ async fn clients_get_what_they_accept_in_the_version_that_they_name() {
     anyone.get(cities).header("accept", "text/csv").await.problem(406, "not-acceptable");
     anyone.get(cities).header("accept", "text/html, */*;q=0.1").await.expect(200);
 
-    let version = plain.header("auberge-version");
-    anyone.get(cities).header("auberge-version", version).await.expect(200);
-    let unknown = anyone.get(cities).header("auberge-version", "2001-01-01").await;
-    unknown.complains_of(400, "invalid-request", "/Auberge-Version");
-
     let held = partner.hold(&offer(&server, &partner).await, "a@guest.example").await;
     let path = format!("/v1/reservations/{}", text(&held["id"]));
     let change = |media_type: &str| {

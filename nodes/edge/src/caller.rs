@@ -13,7 +13,6 @@ use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
 use crate::error::ApiError;
 use crate::idempotency::RequestKey;
 use crate::problem::{Problem, problem_types};
-use crate::versions::ApiVersion;
 
 /// The deadline of a call, unless the server has set another one.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -32,7 +31,6 @@ pub struct Deadline(pub tokio::time::Instant);
 #[derive(Debug, Clone)]
 pub(crate) struct RequestContext {
     pub trace: TraceContext,
-    pub version: ApiVersion,
     /// Present if the request has an idempotency key.
     pub replayed: Option<Replayed>,
     /// Present if the caller has a budget of work.
@@ -50,7 +48,6 @@ pub struct Caller {
     key: Option<RequestKey>,
     replayed: Option<Replayed>,
     meter: Option<Meter>,
-    version: ApiVersion,
 }
 
 impl Caller {
@@ -82,8 +79,8 @@ impl Caller {
             None => None,
             Some(value) => Some(bearer(value.as_bytes())?.into()),
         };
-        let RequestContext { trace, version, replayed, meter } = context;
-        Some(Self { token, request_id, deadline, trace: Some(trace), key: None, replayed, meter, version })
+        let RequestContext { trace, replayed, meter } = context;
+        Some(Self { token, request_id, deadline, trace: Some(trace), key: None, replayed, meter })
     }
 
     fn without_token(request: &Request) -> Self {
@@ -99,7 +96,6 @@ impl Caller {
             key: request.data().cloned(),
             replayed: context.and_then(|context| context.replayed.clone()),
             meter: context.and_then(|context| context.meter.clone()),
-            version: context.map_or(ApiVersion::LATEST, |context| context.version),
         }
     }
 
@@ -126,11 +122,6 @@ impl Caller {
     /// The request's id.
     pub fn request_id(&self) -> &Arc<str> {
         &self.request_id
-    }
-
-    /// The version of the API that the request was written for. An operation whose behaviour changes with a version compares it.
-    pub fn api_version(&self) -> ApiVersion {
-        self.version
     }
 
     /// A call to a service on behalf of this caller, under the request's idempotency key if it has one.

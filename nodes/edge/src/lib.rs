@@ -34,6 +34,7 @@ mod changed;
 mod client_address;
 pub mod csrf;
 mod cursor;
+mod deprecation;
 mod error;
 mod etag;
 mod form;
@@ -58,12 +59,12 @@ mod string_type;
 pub mod text_file;
 mod trait_items;
 mod validate;
-mod versions;
 
 pub use caller::{Caller, Deadline, RequestId, SignedIn};
 pub use changed::read_matching;
 pub use client_address::{ClientAddress, HashedAddress};
 pub use cursor::{Cursor, Cursors, Limit, ListCursors, Page};
+pub use deprecation::Deprecation;
 pub use error::{ApiError, api_error};
 pub use etag::{ETag, IfMatch, expected_version};
 pub use form::{Form, FormError, Parameters};
@@ -91,4 +92,3 @@ pub use server::{
     OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment,
     set_once,
 };
-pub use versions::{ApiVersion, Deprecation};

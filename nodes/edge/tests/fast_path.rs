@@ -60,7 +60,6 @@ async fn responses_have_the_same_headers_as_without_it() {
         ("GET /v1/notes", &[("accept-encoding", "*;q=0")], 406, false),
         ("GET /v1/notes", &[("expect", "magic")], 417, false),
         ("GET /v1/notes", &[("host", "a b")], 400, false),
-        ("GET /v1/notes", &[("auberge-version", "1999-01-01")], 400, false),
         ("GET /v1/notes/7", &[], 200, false),
         ("POST /v1/notes", &[], 401, false),
     ];

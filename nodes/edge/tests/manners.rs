@@ -173,22 +173,6 @@ async fn traces_are_continued_and_answered() {
     assert_eq!(own.json()["id"], format!("{} ", own.header("traceresponse")));
 }
 
-#[tokio::test]
-async fn requests_name_a_known_version_or_none() {
-    let server = server().endpoint();
-    let latest = edge::ApiVersion::LATEST.as_str();
-    for headers in [&[][..], &[("auberge-version", latest)]] {
-        let answer = ask(&server, "GET /v1/notes/version", headers, "").await;
-        assert_eq!((answer.status, answer.header("auberge-version")), (200, latest));
-        assert_eq!(answer.json()["id"], latest, "operations can read it");
-    }
-    let unknown = ask(&server, "GET /v1/notes/1", &[("auberge-version", "2020-01-01")], "").await;
-    assert_eq!(unknown.slug(), "invalid-request");
-    let problem = unknown.problem();
-    assert_eq!(problem["errors"][0]["pointer"], "/Auberge-Version");
-    assert!(problem["errors"][0]["detail"].as_str().unwrap().contains(latest), "{problem}");
-}
-
 #[derive(Tags)]
 enum Tag {
     /// Clocks

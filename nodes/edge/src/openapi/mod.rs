@@ -28,8 +28,8 @@ pub use self::lint::lint_document;
 pub(crate) use self::yaml::to_yaml;
 use crate::problem::{ProblemType, problem_types};
 
-/// The API version in all documents.
-const VERSION: &str = "1.0.0";
+/// The major version, as in the paths. Within it the API only grows, so it has no minor version.
+const VERSION: &str = "1";
 const SCHEMAS: &str = "#/components/schemas/";
 
 /// The OpenAPI documents of a server's services. They are made anew each time: most processes are never asked for them.

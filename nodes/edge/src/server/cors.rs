@@ -8,11 +8,11 @@ use poem::{IntoResponse, Request, Response};
 
 const METHODS: HeaderValue = HeaderValue::from_static("GET, HEAD, POST, PUT, PATCH, DELETE");
 const HEADERS: HeaderValue = HeaderValue::from_static(
-    "Auberge-Version, Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Mcp-Method, Mcp-Name, \
+    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Mcp-Method, Mcp-Name, \
      MCP-Protocol-Version, Prefer, traceparent, tracestate, X-Request-Id",
 );
 const EXPOSED: HeaderValue = HeaderValue::from_static(
-    "Allow, Auberge-Version, Deprecation, ETag, Idempotency-Replayed, Link, Location, Preference-Applied, RateLimit, \
+    "Allow, Deprecation, ETag, Idempotency-Replayed, Link, Location, Preference-Applied, RateLimit, \
      RateLimit-Policy, Retry-After, Sunset, traceresponse, WWW-Authenticate, X-Request-Id",
 );
 const MAX_AGE: HeaderValue = HeaderValue::from_static("3600");

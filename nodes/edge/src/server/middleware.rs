@@ -31,7 +31,6 @@ use crate::client_address::ClientAddress;
 use crate::error::ApiError;
 use crate::metrics::{InFlight, RouteMetrics};
 use crate::problem::{Problem, ProblemJson, problem_types};
-use crate::versions::ApiVersion;
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
@@ -253,12 +252,10 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let origin = self.cors.origin(&request);
         let path = request.uri().path();
         let api = is_api(path);
-        let versioned = path.starts_with("/v1/");
         let error_format = ErrorFormat::of(&request, api);
         let trace = trace_of(request.headers());
         let recorded = OpenSpan::begin(&trace, SpanKind::Server);
         let replayed = request.headers().contains_key(crate::idempotency::HEADER).then(Replayed::default);
-        let version = if versioned { ApiVersion::of(request.headers()) } else { Ok(ApiVersion::LATEST) };
 
         let key = Lane::key((request.method(), path));
         let mut meter = None;
@@ -267,22 +264,14 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
             if let Some(response) = self.cors.preflight(&request, origin.as_ref()) {
                 break 'response response;
             }
-            let version = match &version {
-                Ok(version) => *version,
-                Err(unknown) => break 'response ApiError::from(unknown.clone()).into_response(),
-            };
             let (admitted, left) = self.requests.admit(&request, address);
             quota = Some(left);
             meter = match admitted {
                 Ok(meter) => meter,
                 Err(limited) => break 'response limited.into_response(),
             };
-            let context = RequestContext {
-                trace: trace.clone(),
-                version,
-                replayed: replayed.clone(),
-                meter: meter.clone(),
-            };
+            let context =
+                RequestContext { trace: trace.clone(), replayed: replayed.clone(), meter: meter.clone() };
             let span = span_of(&conditions.method, &request_id, &trace);
             let fast = self.fast_answer(&mut request, conditions.coding, &request_id, &context);
             let handling = pin!(match fast {
@@ -306,9 +295,6 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         if api {
             headers::default_to_private(&mut response);
             quota.into_iter().for_each(|quota| quota.add_to(&mut response));
-        }
-        if versioned {
-            version.unwrap_or(ApiVersion::LATEST).add_to(&mut response);
         }
         if replayed.is_some_and(|replayed| replayed.get()) {
             response.headers_mut().insert(REPLAYED, HeaderValue::from_static("true"));

@@ -53,11 +53,11 @@ use poem_openapi::OpenApi;
 use token::Verifier;
 
 use crate::caller::Caller;
+use crate::deprecation::{Deprecation, Deprecations};
 use crate::metrics::{Metrics, Snapshot};
 use crate::openapi::{DataDictionary, OpenApiDocuments};
 use crate::problem::{Problem, ProblemType, problem_types};
 use crate::rate_limit::Rate;
-use crate::versions::{Deprecation, Deprecations};
 use fast_path::FastRoute;
 use request_limits::{RequestLimits, SessionUser};
 

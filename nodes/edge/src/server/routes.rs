@@ -13,12 +13,12 @@ use super::error_response;
 use super::in_process::Operations;
 use super::inputs::Inputs;
 use super::write_back::WriteBack;
+use crate::deprecation::DeprecationHeaders;
 use crate::error::ApiError;
 use crate::etag::ETag;
 use crate::methods::other_method;
 use crate::metrics::RouteMetrics;
 use crate::payload::JSON;
-use crate::versions::DeprecationHeaders;
 
 const ACCEPT_PATCH: HeaderName = HeaderName::from_static("accept-patch");
 /// The media types of changes (RFC 5789, 3.1).

@@ -189,7 +189,6 @@ impl Api {
                 let id = format!("{} {}", trace.parent(), trace.state().unwrap_or_default());
                 return Ok(WithETag::new(1, note(&id)));
             }
-            "version" => return Ok(WithETag::new(1, note(caller.api_version().as_str()))),
             "request-id" => return Ok(WithETag::new(1, note(caller.request_id()))),
             "busy" => {
                 let unavailable = group::Unavailable { why: group::Why::NoLeader, retry_after_secs: 3 };

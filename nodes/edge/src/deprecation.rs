@@ -1,56 +1,13 @@
-//! Versions of the API by date, and operations that will be removed.
+//! Operations that will be removed.
 
 use std::collections::BTreeMap;
 
 use poem::Response;
-use poem::http::{HeaderMap, HeaderName, HeaderValue, header};
+use poem::http::{HeaderName, HeaderValue, header};
 use protocol::Timestamp;
 
-use crate::problem::{Problem, problem_types};
-
-const HEADER: HeaderName = HeaderName::from_static("auberge-version");
 const DEPRECATION: HeaderName = HeaderName::from_static("deprecation");
 const SUNSET: HeaderName = HeaderName::from_static("sunset");
-
-/// The versions, oldest first. A change that existing clients could not work with adds the date of its release. Operations
-/// then behave as before for requests with an earlier version: see [`Caller::api_version`](crate::Caller::api_version).
-const VERSIONS: &[&str] = &["2026-12-19"];
-
-/// A version of the API: the date of a release, in order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ApiVersion(&'static str);
-
-impl ApiVersion {
-    /// The version of requests that name none.
-    pub const LATEST: Self = Self(VERSIONS[VERSIONS.len() - 1]);
-
-    /// All versions, oldest first.
-    pub fn all() -> impl Iterator<Item = Self> {
-        VERSIONS.iter().map(|version| Self(version))
-    }
-
-    /// The date: `2026-12-19`.
-    pub const fn as_str(self) -> &'static str {
-        self.0
-    }
-
-    /// The version that a request names, else the latest.
-    ///
-    /// # Errors
-    /// 400 with the known versions when it is none of them.
-    pub(crate) fn of(headers: &HeaderMap) -> Result<Self, Problem> {
-        let Some(named) = headers.get(HEADER) else { return Ok(Self::LATEST) };
-        let known = VERSIONS.iter().find(|version| version.as_bytes() == named.as_bytes());
-        known.map(|version| Self(version)).ok_or_else(|| {
-            let detail = format!("must be one of the known versions: {}", VERSIONS.join(", "));
-            Problem::new(&problem_types::INVALID).field("/Auberge-Version", detail)
-        })
-    }
-
-    pub(crate) fn add_to(self, response: &mut Response) {
-        response.headers_mut().insert(HEADER, HeaderValue::from_static(self.0));
-    }
-}
 
 /// An operation that will be removed. It is also marked with `#[oai(deprecated)]`, for the documents.
 #[derive(Debug, Clone, Copy)]
