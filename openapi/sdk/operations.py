@@ -1,31 +1,80 @@
 """Reads the combined OpenAPI document for the generators of the SDKs.
 
-All group operations by resource, as in the paths: `POST /v1/reservations/{reservation_id}/cancel` is `cancel` of
-`reservations`. `is_included` has the few that are left out.
+All group the operations by resource, so that an editor's completion is a guide. The resource is the first part of the path, after
+the hotel if there is one, unless `RESOURCES` says otherwise. The method is the operation's id without the resource:
+`PATCH /v1/hotels/{hotel_id}/rooms/{room_id}`, `updateRoom`, is `rooms.update`. `is_included` has the few that are left out.
 """
 
 import copy
 import json
 import re
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
 DOCUMENT = Path(__file__).parent.parent / "auberge.json"
 
-# Resources whose path is unclear as a name.
-RESOURCES = {"keys": "signingKeys"}
+# More methods than this do not fit into a list of completions.
+MOST_METHODS = 25
 
-# Names where the general rule gives none, or an unclear one.
+# The beginnings of paths, without the hotel, parameters and extensions, that belong to another resource than their first part. The
+# longest one counts.
+RESOURCES = {
+    "backups": "cluster/backups",
+    "books": "adjustments journal ledgers trial-balance",
+    "calendarFeeds": "closures feeds",
+    "calendars": "ari calendar calendar-changes room-types/calendar",
+    "channelConnections": "channel-connection",
+    "companies": "reservations/company reservations/portal",
+    "exports": "export",
+    "folios": "folio-lines reservations/bill reservations/correct-external-amount reservations/explain-refund reservations/folio"
+    " reservations/agree-price reservations/waive-fees reservations/write-offs",
+    "frontDesk": "arrivals departures deposits emergency-list in-house night-audit options overdue-arrivals payment-requests register"
+    " tape-chart reservations/check-in reservations/check-out reservations/no-show reservations/send-keys",
+    "groups": "cluster/groups",
+    "hotels": "lost-period surge tax-change",
+    "housekeeping": "head-counts room-faults rooms/close-fault rooms/minibar rooms/report-fault",
+    "invoices": "reservations/invoices reservations/uninvoiced-charges uninvoiced-reservations",
+    "moves": "cluster/moves",
+    "nodes": "cluster/nodes",
+    "offers": "prices",
+    "payments": "reservations/charge reservations/payment-link",
+    "ratePlans": "room-types/rate-plans",
+    "refunds": "payments/refund-receipts payments/refunds",
+    "reservationMessages": "reservations/messages",
+    "reservationNotes": "reservations/notes",
+    "reviews": "reservations/review",
+    "signingKeys": "keys",
+    "staff": "invitations",
+    "stays": "reservations/stays",
+    "stripeAccounts": "stripe-account",
+    "upgrades": "cluster/upgrade",
+}
+
+# What the ids of operations call a resource, if not by its name.
+NOUNS = {
+    "cashBook": "Cash",
+    "channelConnections": "ChannelConnection|Channel",
+    "securityLog": "SecurityEntries",
+    "webhookEndpoints": "WebhookEndpoints?|Webhook",
+}
+
+# Names where the general rule gives an unclear one, or a keyword of a language.
 NAMES = {
     "endSessions": "endAll",
-    "getHotelCalendar": "getCalendars",
+    "exportHotel": "getHotel",
+    "exportInvoices": "listInvoices",
+    "exportRecords": "listRecords",
+    "exportReservations": "listReservations",
+    "getCalendar": "getForRoomType",
+    "getHotelReservationsCsv": "getCsvForHotel",
+    "getReviewOfStay": "getForReservation",
     "importHotels": "importAll",
+    "importReservations": "importAll",
+    "reviewStay": "setForReservation",
+    "searchHotels": "listHotels",
+    "setCalendar": "setForRoomType",
     "voidPayment": "voidPayment",
-    "listSecurityEntries": "list",
-    "listWebhookDeliveries": "listDeliveries",
-    "registerUser": "register",
-    "replayWebhookDelivery": "replayDelivery",
-    "setHotelCalendar": "setCalendars",
 }
 
 
@@ -69,11 +118,43 @@ def load() -> tuple[dict, list[Operation]]:
         for method, operation in item.items():
             if is_included(path, operation):
                 operations.append(read(document, path, method, operation))
-    names = [(operation.resource, operation.name) for operation in operations]
-    twice = {name for name in names if names.count(name) > 1}
-    if twice:
-        raise SystemExit(f"operations with the same name: {sorted(twice)}; add one of them to NAMES in {__file__}")
+    check(operations)
+    add_unknown_event(document)
     return document, operations
+
+
+def check(operations: list[Operation]) -> None:
+    """Stops at a resource with too many methods, and at two methods with one name. Three SDKs add `…All` for each list."""
+    sizes = Counter(operation.resource for operation in operations)
+    if large := {resource: size for resource, size in sizes.items() if size > MOST_METHODS}:
+        raise SystemExit(f"resources with more than {MOST_METHODS} methods: {large}; divide them in RESOURCES in {__file__}")
+    names = Counter(f"{operation.resource}.{operation.name}" for operation in operations)
+    names.update(f"{operation.resource}.{operation.name}All" for operation in operations if operation.item)
+    if twice := [name for name, count in names.items() if count > 1]:
+        raise SystemExit(f"operations with the same name: {twice}; add one of them to NAMES in {__file__}")
+
+
+def event_types(document: dict) -> dict[str, str]:
+    """The name of the schema for each type of event."""
+    mapping = document["components"]["schemas"]["Event"]["discriminator"]["mapping"]
+    return {kind: reference({"$ref": target}) for kind, target in mapping.items()}
+
+
+def add_unknown_event(document: dict) -> None:
+    """Makes `Event` open: `UnknownEvent` has the members that all events have, with an object of any form."""
+    schemas = document["components"]["schemas"]
+    unknown = copy.deepcopy(resolve(document, schemas["Event"]["oneOf"][0]))
+    unknown["description"] = "An event of a type that this version of the SDK does not know."
+    unknown["properties"]["type"] = {"type": "string", "description": "The type of the event."}
+    unknown["properties"]["data"] = {"$ref": "#/components/schemas/UnknownEventData"}
+    schemas["UnknownEvent"] = unknown
+    schemas["UnknownEventData"] = {
+        "type": "object",
+        "description": "The data of an event of an unknown type.",
+        "properties": {"object": {"description": "The object after the event, as it was sent."}},
+        "required": ["object"],
+    }
+    schemas["Event"]["oneOf"].append({"$ref": "#/components/schemas/UnknownEvent"})
 
 
 def is_open(schema: dict) -> bool:
@@ -92,8 +173,7 @@ def success(operation: dict) -> dict:
 
 
 def read(document: dict, path: str, method: str, operation: dict) -> Operation:
-    segment = path.split("/")[2]
-    resource = RESOURCES.get(segment) or camel(segment)
+    resource = resource_of(path)
     parameters = operation.get("parameters", [])
     body = operation.get("requestBody", {})
     # An operation that can also stream (`text/event-stream`) is a list here.
@@ -125,11 +205,21 @@ def describe(operation: dict) -> str:
     return "\n\n".join(filter(None, [operation["summary"] + ".", operation.get("description", "").strip(), needs]))
 
 
+def resource_of(path: str) -> str:
+    below = re.sub(r"^hotels/{\w+}/", "", path.removeprefix("/v1/"))
+    parts = [part.split(".")[0] for part in below.split("/") if not part.startswith("{")]
+    beginnings = ["/".join(parts[:length]) for length in range(len(parts), 0, -1)]
+    listed = (resource for beginning in beginnings for resource, paths in RESOURCES.items() if beginning in paths.split())
+    return next(listed, camel(parts[0]))
+
+
 def short_name(operation_id: str, resource: str) -> str:
-    """The name without the resource: `listReservations` and `sendReservationLink` are `list` and `sendLink`."""
+    """The name without the resource: `sendReservationLink` is `sendLink`, and `listReservationInvoices` is `listForReservation`."""
     plural = resource[0].upper() + resource[1:]
     singular = plural[:-3] + "y" if plural.endswith("ies") else plural.removesuffix("s")
-    return re.sub(f"({plural}|{singular})(?=[A-Z]|$)", "", operation_id, count=1)
+    noun = NOUNS.get(resource, f"{plural}|{singular}")
+    name = re.sub(f"^([a-z]+)(Hotel|Reservation)(?:{noun})$", r"\1For\2", operation_id)
+    return re.sub(f"({noun})(?=[A-Z]|$)", "", name, count=1)
 
 
 def item_of(document: dict, schema: dict) -> dict | None:
@@ -195,12 +285,3 @@ def without_bounds(schema: dict) -> dict:
         if isinstance(schema.get(keyword), dict):
             without_bounds(schema[keyword])
     return schema
-
-
-def version() -> str:
-    """The latest version of the API by date, which clients name in `Auberge-Version`."""
-    source = (DOCUMENT.parent.parent / "nodes/edge/src/versions.rs").read_text()
-    dates = re.search(r"const VERSIONS: &\[&str\] = &\[(.*?)\];", source, re.DOTALL)
-    if not dates:
-        raise SystemExit("nodes/edge/src/versions.rs has no list VERSIONS; correct version() in openapi/sdk/operations.py")
-    return re.findall(r'"(.*?)"', dates[1])[-1]

@@ -14,6 +14,8 @@ call. Vendor extensions pass what templates cannot find out:
 - `x-bare`: can be called without its body
 - `x-params`: the schema that is added for the query parameters of an operation, and `x-needed` if one of them is required
 - `x-update`: a schema in which absent members mean that nothing changes
+- `x-union`, `x-events`: `Event`, and its known types; `x-event`: the schema of such a type, or `UnknownEvent`
+- `x-any`: a member that can be any JSON value
 - `x-values`: the values of an enum, with names in both styles: `CheckedIn` and `CHECKED_IN`
 - `x-go`, `x-camel`: the names of a member in Go, which writes `HotelID`, and in Java; the generator avoids names that can be used
 """
@@ -106,6 +108,8 @@ def describe(name, schema, schemas):
     schema["x-values"] = [{"value": value, "pascal": pascal(value), "upper": re.sub("[^A-Z0-9]+", "_", value.upper())} for value in values]
     for member_name, member in schema.get("properties", {}).items():
         description = notes.get(member_name) or member.get("description")
+        # A member with a single value, such as the type of an event, is a string.
+        member.pop("enum", None)
         if "$ref" in member:
             description = description or schemas[operations.reference(member)]["description"].split("\n\n")[0]
             # Beside `$ref`, other keywords are ignored. `SeasonFactorsOrNull` is `SeasonFactors`, or null.
@@ -114,8 +118,24 @@ def describe(name, schema, schemas):
             if reference.endswith("OrNull"):
                 member["nullable"] = True
         member["x-doc"] = lines(description)
+        member["x-any"] = not member.keys() & {"type", "allOf"}
         member["x-go"] = pascal(member_name, {"id", "url"})
         member["x-camel"] = f"{member_name}Value" if member_name in JAVA_KEYWORDS else member_name[0] + pascal(member_name)[1:]
+
+
+def flatten_events(document):
+    """Replaces the union `Event`, which the templates make from `x-events`, by the members that all events have."""
+    schemas = document["components"]["schemas"]
+    events = [
+        {"type": kind, "schema": name, "pascal": pascal(kind), "data": operations.reference(schemas[name]["properties"]["data"])}
+        for kind, name in operations.event_types(document).items()
+    ]
+    for member in schemas["Event"]["oneOf"]:
+        operations.resolve(document, member)["x-event"] = True
+    common = {name: dict(member) for name, member in schemas["UnknownEvent"]["properties"].items() if name != "data"}
+    description = schemas["Event"]["description"]
+    schemas["Event"] = {"type": "object", "description": description, "properties": common, "required": list(common), "x-events": events}
+    schemas["Event"]["x-union"] = True
 
 
 def main(target):
@@ -136,13 +156,13 @@ def main(target):
     while found:
         used |= found
         found = {name.removesuffix("OrNull") for schema in found for name in operations.references(schemas[schema])} - used
+    flatten_events(document)
     for name in used:
         operations.without_bounds(schemas[name])
         describe(name, schemas[name], schemas)
     document["components"] = {"schemas": {name: schema for name, schema in schemas.items() if name in used}}
     document["paths"] = paths
     document["tags"] = []
-    document["info"]["version"] = operations.version()
     with open(target, "w", encoding="utf-8") as file:
         json.dump(document, file, indent=1, ensure_ascii=False)
 

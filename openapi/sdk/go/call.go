@@ -78,7 +78,7 @@ func (client *Client) do(ctx context.Context, call call, accept string, options 
 	if strings.HasSuffix(call.path, "/") || strings.Contains(call.path, "//") {
 		return nil, errors.New("auberge: an id or name that the operation needs is empty")
 	}
-	settings := settings{header: http.Header{"Accept": {accept}, "Auberge-Version": {apiVersion}}}
+	settings := settings{header: http.Header{"Accept": {accept}}}
 	if call.keyed {
 		settings.header.Set("Idempotency-Key", newKey())
 	}

@@ -97,10 +97,10 @@ func TestARequestForASecretHasNoKeyAndIsNotRepeated(t *testing.T) {
 
 func TestOperationsOfTheClusterHaveNumbersInPathsAndKeys(t *testing.T) {
 	server, client := start(t, succeed("{}"), succeed("{}"))
-	if _, err := client.Cluster.GetGroup(ctx, "reservations", 0); err != nil || server.seen[0].url != "/v1/cluster/groups/reservations/0" {
+	if _, err := client.Groups.Get(ctx, "reservations", 0); err != nil || server.seen[0].url != "/v1/cluster/groups/reservations/0" {
 		t.Fatal(err, server.seen)
 	}
-	_, err := client.Cluster.DrainNode(ctx, "n1", nil, &DrainNodeParams{DryRun: Ptr(true)})
+	_, err := client.Nodes.Drain(ctx, "n1", nil, &DrainNodeParams{DryRun: Ptr(true)})
 	if drain := server.seen[1]; err != nil || drain.url != "/v1/cluster/nodes/n1/drain?dry_run=true" || drain.key == "" {
 		t.Error(err, drain)
 	}
@@ -224,9 +224,6 @@ func TestOptionsAndFiles(t *testing.T) {
 	}
 	if server.seen[0].url != "/v1/reservations/rsv%2F1/confirmation.pdf" {
 		t.Error(server.seen[0].url)
-	}
-	if version := server.seen[0].header.Get("Auberge-Version"); version != apiVersion {
-		t.Errorf("the request names the version %q", version)
 	}
 	if cancel := server.seen[1]; cancel.key != "order-17" || cancel.header.Get("If-Match") != `"7"` || cancel.body != "" {
 		t.Errorf("%+v", cancel)

@@ -4,7 +4,7 @@
 // operation takes a context, the ids of its path, its body or parameters, and options such as [IdempotencyKey]:
 //
 //	client, err := auberge.New(auberge.Config{URL: "https://hotels.example", ClientID: id, ClientSecret: secret})
-//	hotels, err := client.Hotels.List(ctx, &auberge.ListHotelsParams{City: "Munich"})
+//	hotels, err := client.Search.ListHotels(ctx, &auberge.SearchHotelsParams{City: "Munich"})
 //
 // Refused requests return a [Problem]; [CodeOf] tells which. Amounts are in minor units of their currency, and dates are
 // ISO 8601 dates of the hotel, such as 2027-06-01.

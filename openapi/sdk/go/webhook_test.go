@@ -8,10 +8,33 @@ import (
 
 // Signed as the server does, with OpenSSL: printf '1700000000.%s' "$BODY" | openssl dgst -sha256 -hmac whsec_new
 const (
-	webhookBody = `{"id":"evt_1","type":"reservation.confirmed","created_at":"2023-11-14T22:13:20Z","data":{"object":{"object":"reservation","id":"rsv_1"}}}`
-	signedNew   = "c823c9bdb910d16da4b48cd3df3993370f76d2f47b75c710c15c77d3e76a72df"
-	signedOld   = "4fb110bf2ff31509fbd61d989004d8549fbceffe0d4edd076aeef51ac9635ce7"
+	webhookBody = `{"id":"evt_1","type":"user.created","created_at":"2023-11-14T22:13:20Z","test":false,"data":{"object":{"object":"user","id":"usr_1","test":false}}}`
+	signedNew   = "144c7d2f0f94867c966d45b4cd3a78adc61bb501d8228f3e71fbc0d33a176e3a"
+	signedOld   = "fc6a2e32fae190969f4edd66082d78d10d1f0b41911127df20ef73698e854242"
+
+	unknownEvent  = `{"id":"evt_2","type":"spa.booked","created_at":"2023-11-14T22:13:20Z","test":true,"data":{"object":["a"]}}`
+	signedUnknown = "3cad8d2ab4338ebd6b67b197ca365ee8f639ceaaa0f07cfea30a7423a1dcca14"
 )
+
+func TestEventsHaveTheDataOfTheirType(t *testing.T) {
+	_, client := start(t, succeed(`{"items":[`+webhookBody+`,`+unknownEvent+`],"last_event_id":"evt_2"}`))
+	page, err := client.Events.List(ctx, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if known := page.Items[0]; known.Type != UserCreatedEvent || known.Data.(*UserEventData).Object.ID != "usr_1" {
+		t.Errorf("%+v", known)
+	}
+	delivered, err := verifyWebhook([]byte(unknownEvent), "t=1700000000,v1="+signedUnknown, "whsec_new", time.Unix(1_700_000_000, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, event := range []Event{page.Items[1], *delivered} {
+		if event.Type != "spa.booked" || !event.Test || event.Data.(*UnknownEventData).Object.([]any)[0] != "a" {
+			t.Errorf("%+v", event)
+		}
+	}
+}
 
 func TestWebhooksAreVerified(t *testing.T) {
 	at := time.Unix(1_700_000_000, 0)
@@ -37,7 +60,7 @@ func TestWebhooksAreVerified(t *testing.T) {
 		if (err == nil) != test.valid {
 			t.Errorf("%s: %v", test.name, err)
 		}
-		if test.valid && event.Data.Object.ID != "rsv_1" {
+		if test.valid && event.Data.(*UserEventData).Object.ID != "usr_1" {
 			t.Errorf("%s: %+v", test.name, event)
 		}
 		if !test.valid && test.secret != "" && !errors.Is(err, ErrSignature) {

@@ -1,8 +1,12 @@
 #!/usr/bin/env python3
-"""Writes the resources and problem codes, and the document that the generator of the models reads: `generate.py DOCUMENT`."""
+"""Writes the resources and problem codes, and the document that the generator of the models reads: `generate.py DOCUMENT`.
+
+Without an argument, it makes a union of `Event` in the generated models.
+"""
 
 import json
 import keyword
+import re
 import sys
 from pathlib import Path
 
@@ -108,7 +112,7 @@ def method(document: dict, operation: api.Operation, asynchronous: bool) -> str:
 
 
 def resources(document: dict, operations: list[api.Operation], asynchronous: bool) -> str:
-    names = list(dict.fromkeys(operation.resource for operation in operations))
+    names = sorted({operation.resource for operation in operations})
     prefix = "Async" if asynchronous else ""
     text = f'''"""The operations of the API by resource. {NOTE}"""
 
@@ -128,9 +132,8 @@ class _Resource:
 '''
     for name in names:
         own = [operation for operation in operations if operation.resource == name]
-        text += (
-            f'\n\nclass {prefix}{class_of(name)}(_Resource):\n    """Operations on `{own[0].path.split("/")[2]}`."""\n'
-        )
+        about = api.snake(name).replace("_", " ")
+        text += f'\n\nclass {prefix}{class_of(name)}(_Resource):\n    """Operations on {about}."""\n'
         text += "".join(method(document, operation, asynchronous) for operation in own)
     members = "\n".join(f"        self.{api.snake(name)} = {prefix}{class_of(name)}(transport)" for name in names)
     return (
@@ -152,9 +155,6 @@ def codes(document: dict) -> str:
     members = "\n".join(f'    {name.upper().replace("-", "_")} = "{name}"' for name in names)
     return f'''"""Codes of problem types. {NOTE}"""
 
-API_VERSION = "{api.version()}"
-"""The version of the API that this package was made for."""
-
 
 class ProblemCode:
     """The known values of `ProblemError.code`. There will be further ones."""
@@ -170,9 +170,40 @@ def main(document_file: str) -> None:
     (package / "_async_resources.py").write_text(resources(document, operations, asynchronous=True))
     (package / "_codes.py").write_text(codes(document))
     models = api.models(document, operations, of_queries=False)
+    schemas = models["components"]["schemas"]
     # `ProblemError` takes its place.
-    del models["components"]["schemas"]["Problem"]
+    del schemas["Problem"]
+    # The generator has no union with a default. This class stands in, after its members, until `unite_events` replaces it.
+    members = {api.snake(api.reference(member)): member for member in schemas["Event"]["oneOf"]}
+    schemas["Event"] = {"type": "object", "properties": members}
     Path(document_file).write_text(json.dumps(models, indent=2))
 
 
-main(sys.argv[1])
+def unite_events() -> None:
+    types = api.event_types(api.load()[0])
+    members = " | ".join(f'Annotated[{name}, Tag("{kind}")]' for kind, name in types.items())
+    union = f'''_EVENT_TYPES = {json.dumps(list(types))}
+
+
+def _event_tag(event: Any) -> str:
+    kind = event.get("type") if isinstance(event, dict) else getattr(event, "type", None)
+    return str(kind) if kind in _EVENT_TYPES else "unknown"
+
+
+Event = Annotated[{members} | Annotated[UnknownEvent, Tag("unknown")], Discriminator(_event_tag)]
+"""An event. Each type has a class, and one that this package does not know is an `UnknownEvent`."""
+'''
+    file = HERE / "src/auberge/models.py"
+    text = re.sub(r"^class Event\(Model\):\n(?: .*\n)+", union, file.read_text(), flags=re.MULTILINE)
+    text = text.replace("from typing import ", "from typing import Annotated, ")
+    text = text.replace("from pydantic import ", "from pydantic import Discriminator, Tag, ")
+    # The type of a known event is not open, so that comparing it narrows the union.
+    for kind in types:
+        text = text.replace(f'type: Literal["{kind}"] | str', f'type: Literal["{kind}"]')
+    file.write_text(text)
+
+
+if len(sys.argv) > 1:
+    main(sys.argv[1])
+else:
+    unite_events()

@@ -91,7 +91,7 @@ def method(operation: api.Operation) -> str:
 def resource(name: str, operations: list[api.Operation]) -> str:
     methods = "\n".join(method(operation) for operation in operations)
     return f"""
-/** Operations on `{operations[0].path.split("/")[2]}`. */
+/** Operations on {api.snake(name).replace("_", " ")}. */
 export class {name[0].upper() + name[1:]}Resource extends Resource {{
 {methods}}}
 """
@@ -99,15 +99,12 @@ export class {name[0].upper() + name[1:]}Resource extends Resource {{
 
 def main(document_file: str) -> None:
     document, operations = api.load()
-    resources = list(dict.fromkeys(operation.resource for operation in operations))
+    resources = sorted({operation.resource for operation in operations})
     members = "\n".join(f"  readonly {name}: {name[0].upper() + name[1:]}Resource;" for name in resources)
     made = "\n".join(f"    this.{name} = new {name[0].upper() + name[1:]}Resource(transport);" for name in resources)
     problem = document["components"]["schemas"]["Problem"]["properties"]["type"]
     codes = "\n".join(f'  | "{code.rsplit("/", 1)[-1]}"' for code in problem["x-extensible-enum"])
     text = HEAD + f"""
-/** The version of the API that this package was made for. */
-export const API_VERSION = "{api.version()}";
-
 /** The codes of problem types. There will be further ones. */
 export type ProblemCode =
 {codes}
@@ -130,6 +127,9 @@ export class Resources {{
     # The generator has no open enums. `make` replaces this value by a type that allows any string, and keeps the suggestions.
     for schema in filter(api.is_open, models["components"]["schemas"].values()):
         schema["enum"] = [*schema["enum"], "ANY_OTHER_VALUE"]
+    # With `string` as the type of an unknown event, comparing `type` would not narrow an event. `make` puts `UnknownEventType` here.
+    models["components"]["schemas"]["UnknownEvent"]["properties"]["type"]["enum"] = ["ANY_OTHER_TYPE"]
+    del models["components"]["schemas"]["Event"]["discriminator"]
     models["components"]["schemas"] |= {query_name(one): query_schema(one) for one in operations if one.query}
     Path(document_file).write_text(json.dumps(models, indent=2))
 

@@ -5,7 +5,6 @@ import auberge.model.GuestUpdate;
 import auberge.model.HotelItem;
 import auberge.model.HotelSort;
 import auberge.model.ListCitiesParams;
-import auberge.model.ListHotelsParams;
 import auberge.model.ListOffersParams;
 import auberge.model.Money;
 import auberge.model.Offer;
@@ -15,6 +14,7 @@ import auberge.model.Reservation;
 import auberge.model.ReservationCreate;
 import auberge.model.ReservationStatus;
 import auberge.model.ReservationUpdate;
+import auberge.model.SearchHotelsParams;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,13 +36,13 @@ public final class Journey {
 
         LocalDate checkIn = LocalDate.now().plusDays(30);
         LocalDate checkOut = checkIn.plusDays(2);
-        ListHotelsParams search =
-                new ListHotelsParams().city(city.id()).checkIn(checkIn).checkOut(checkOut).guests(2).sort(HotelSort.PRICE);
-        HotelItem hotel = auberge.hotels().list(search).items().get(0);
+        SearchHotelsParams search =
+                new SearchHotelsParams().city(city.id()).checkIn(checkIn).checkOut(checkOut).guests(2).sort(HotelSort.PRICE);
+        HotelItem hotel = auberge.search().listHotels(search).items().get(0);
         System.out.println("hotel: " + hotel.name());
 
         ListOffersParams stay = new ListOffersParams().checkIn(checkIn).checkOut(checkOut).guests(2);
-        Offer offer = auberge.hotels().listOffers(hotel.id(), stay).items().get(0);
+        Offer offer = auberge.offers().list(hotel.id(), stay).items().get(0);
         System.out.println("offer: " + offer.name() + " for " + price(offer.total()));
 
         Guest guest = new Guest().name("Łukasz Żółć").email("lukasz@example.org");
@@ -73,7 +73,7 @@ public final class Journey {
         reservation = auberge.reservations().cancel(reservation.id());
         check(reservation.status() == ReservationStatus.CANCELLED, "the reservation is " + reservation.status());
         check(reservation.refund() != null, "there is no refund");
-        System.out.println("cancelled: a refund of " + price(reservation.refund().amount()) + " is " + reservation.refund().status());
+        System.out.println("cancelled: a refund of " + price(reservation.refund().total()) + " is " + reservation.refund().status());
     }
 
     private static boolean isPdf(byte[] file) {

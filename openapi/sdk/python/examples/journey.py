@@ -24,10 +24,12 @@ check_out = check_in + timedelta(days=2)
 city = next(iter(auberge.cities.list(q="Monaco di Bav")))
 print(f"city: {city.name}, {city.country}")
 
-hotel = next(iter(auberge.hotels.list(city=city.id, check_in=check_in, check_out=check_out, guests=2, sort="price")))
+hotel = next(
+    iter(auberge.search.list_hotels(city=city.id, check_in=check_in, check_out=check_out, guests=2, sort="price"))
+)
 print(f"hotel: {hotel.name}")
 
-offers = list(auberge.hotels.list_offers(hotel.id, check_in=check_in, check_out=check_out, guests=2))
+offers = list(auberge.offers.list(hotel.id, check_in=check_in, check_out=check_out, guests=2))
 offer = next(offer for offer in offers if offer.cancellation.free_until)
 print(f"offer: {offer.name} for {text(offer.total)}, one of {len(offers)}")
 
@@ -59,4 +61,4 @@ print(f'changed: "{reservation.requests}"')
 reservation = auberge.reservations.cancel(reservation.id)
 if not reservation.refund:
     raise SystemExit("there is no refund")
-print(f"cancelled: {text(reservation.refund.amount)} refunded")
+print(f"cancelled: {text(reservation.refund.total)} refunded")

@@ -49,9 +49,9 @@ def test_an_incomplete_list_is_an_error_unless_it_is_allowed(server: Server, aub
 
 def test_operations_of_the_cluster_have_numbers_in_paths_and_keys(server: Server, auberge: Auberge) -> None:
     with pytest.raises(ProblemError):
-        auberge.cluster.get_group("reservations", 0)
+        auberge.groups.get("reservations", 0)
     with pytest.raises(ProblemError):
-        auberge.cluster.drain_node("n1", dry_run=True)
+        auberge.nodes.drain("n1", dry_run=True)
     urls = ["/v1/cluster/groups/reservations/0", "/v1/cluster/nodes/n1/drain?dry_run=true"]
     assert [request.url for request in server.requests] == urls
     assert "idempotency-key" in server.requests[1].headers

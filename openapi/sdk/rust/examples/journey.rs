@@ -9,8 +9,8 @@ use std::time::{Duration, Instant};
 
 use auberge_client::Client;
 use auberge_client::models::{
-    Guest, GuestUpdate, HotelSort, ListCitiesParams, ListHotelsParams, ListOffersParams, Money,
-    PaymentCreate, ReservationCreate, ReservationStatus, ReservationUpdate,
+    Guest, GuestUpdate, HotelSort, ListCitiesParams, ListOffersParams, Money, PaymentCreate,
+    ReservationCreate, ReservationStatus, ReservationUpdate, SearchHotelsParams,
 };
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
@@ -28,7 +28,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
 
     let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     let (check_in, check_out) = ((today + 30.days()).to_string(), (today + 32.days()).to_string());
-    let search = ListHotelsParams {
+    let search = SearchHotelsParams {
         city: Some(city.id.clone()),
         check_in: Some(check_in.clone()),
         check_out: Some(check_out.clone()),
@@ -36,12 +36,12 @@ async fn main() -> Result<(), Box<dyn Error>> {
         sort: Some(HotelSort::Price),
         ..Default::default()
     };
-    let hotels = client.hotels().list(&search).await?;
+    let hotels = client.search().list_hotels(&search).await?;
     let hotel = hotels.items.first().ok_or("no hotel has a free room")?;
     println!("hotel: {}", hotel.name);
 
     let stay = ListOffersParams { check_in, check_out, guests: Some(2), ..Default::default() };
-    let offers = client.hotels().list_offers(&hotel.id, &stay).await?;
+    let offers = client.offers().list(&hotel.id, &stay).await?;
     let offer = offers.items.first().ok_or("the hotel has no offer")?;
     println!("offer: {} for {}", offer.name, price(&offer.total));
 
@@ -86,7 +86,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
 
     reservation = client.reservations().cancel(&reservation.id, None).await?;
     let refund = reservation.refund.ok_or("there is no refund")?;
-    println!("{}: a refund of {} is {}", reservation.status, price(&refund.amount), refund.status);
+    println!("{}: a refund of {} is {}", reservation.status, price(&refund.total), refund.status);
     Ok(())
 }
 

@@ -5,11 +5,11 @@
 //!
 //! ```no_run
 //! # async fn example(id: &str, secret: &str) -> Result<(), auberge_client::Error> {
-//! use auberge_client::{Client, models::ListHotelsParams};
+//! use auberge_client::{Client, models::SearchHotelsParams};
 //!
 //! let client = Client::builder("https://hotels.example").client_credentials(id, secret).build()?;
-//! let search = ListHotelsParams { city: Some("Munich".into()), ..Default::default() };
-//! for hotel in client.hotels().list(&search).await?.items {
+//! let search = SearchHotelsParams { city: Some("Munich".into()), ..Default::default() };
+//! for hotel in client.search().list_hotels(&search).await?.items {
 //!     println!("{}", hotel.name);
 //! }
 //! # Ok(())

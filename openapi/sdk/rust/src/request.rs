@@ -13,7 +13,6 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use crate::client::{Credentials, Settings};
-use crate::operations::API_VERSION;
 use crate::{Client, Error, Problem};
 
 const FIRST_WAIT: Duration = Duration::from_millis(250);
@@ -49,7 +48,7 @@ impl<T> Request<T> {
             url: target(&client.0.url, path, ids),
             repeatable: matches!(method, Method::GET | Method::PUT | Method::DELETE),
             method,
-            headers: vec![("Auberge-Version".to_owned(), API_VERSION.to_owned())],
+            headers: Vec::new(),
             body: None,
             decode,
         }

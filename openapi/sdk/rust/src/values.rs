@@ -56,4 +56,62 @@ macro_rules! open_enum {
     };
 }
 
-pub(crate) use open_enum;
+/// Declares `Event`, with a variant for each type. Events of other types are kept as `Unknown`.
+macro_rules! events {
+    ($($variant:ident($event:ident) = $value:literal,)*) => {
+        /// An event, from the feed or from a webhook request.
+        #[derive(Debug, Clone, PartialEq, serde::Serialize)]
+        #[serde(untagged)]
+        #[non_exhaustive]
+        pub enum Event {
+            $(#[doc = concat!("`", $value, "`")] $variant($event),)*
+            /// A type that this version of the crate does not know.
+            Unknown(UnknownEvent),
+        }
+
+        impl Event {
+            /// An event may be delivered more than once, always with the same id.
+            pub fn id(&self) -> &str {
+                match self {
+                    $(Self::$variant(event) => &event.id,)*
+                    Self::Unknown(event) => &event.id,
+                }
+            }
+
+            /// The type as it is sent, such as `reservation.confirmed`.
+            pub fn r#type(&self) -> &str {
+                match self {
+                    $(Self::$variant(_) => $value,)*
+                    Self::Unknown(event) => &event.r#type,
+                }
+            }
+
+            /// Whether the event is a test.
+            pub fn is_test(&self) -> bool {
+                match self {
+                    $(Self::$variant(event) => event.test,)*
+                    Self::Unknown(event) => event.test,
+                }
+            }
+        }
+
+        impl Default for Event {
+            fn default() -> Self {
+                Self::Unknown(UnknownEvent::default())
+            }
+        }
+
+        impl<'de> serde::Deserialize<'de> for Event {
+            fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                let event = serde_json::Value::deserialize(deserializer)?;
+                match event["type"].as_str() {
+                    $(Some($value) => serde_json::from_value(event).map(Self::$variant),)*
+                    _ => serde_json::from_value(event).map(Self::Unknown),
+                }
+                .map_err(serde::de::Error::custom)
+            }
+        }
+    };
+}
+
+pub(crate) use {events, open_enum};

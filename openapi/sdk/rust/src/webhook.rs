@@ -84,9 +84,9 @@ mod tests {
     use super::*;
 
     // Signed as the server does, with OpenSSL: printf '1700000000.%s' "$BODY" | openssl dgst -sha256 -hmac whsec_new
-    const BODY: &str = r#"{"id":"evt_1","type":"reservation.confirmed","created_at":"2023-11-14T22:13:20Z","data":{"object":{"object":"reservation","id":"rsv_1"}}}"#;
-    const NEW: &str = "c823c9bdb910d16da4b48cd3df3993370f76d2f47b75c710c15c77d3e76a72df";
-    const OLD: &str = "4fb110bf2ff31509fbd61d989004d8549fbceffe0d4edd076aeef51ac9635ce7";
+    const BODY: &str = r#"{"id":"evt_1","type":"user.created","created_at":"2023-11-14T22:13:20Z","test":false,"data":{"object":{"object":"user","id":"usr_1","test":false}}}"#;
+    const NEW: &str = "144c7d2f0f94867c966d45b4cd3a78adc61bb501d8228f3e71fbc0d33a176e3a";
+    const OLD: &str = "fc6a2e32fae190969f4edd66082d78d10d1f0b41911127df20ef73698e854242";
 
     #[test]
     fn signatures_are_checked() {
@@ -110,8 +110,27 @@ mod tests {
             let event = verify_at(body.as_bytes(), signature, secret, UNIX_EPOCH + Duration::from_secs(at));
             assert_eq!(event.is_ok(), valid, "{name}: {event:?}");
             if let Ok(event) = event {
-                assert_eq!(event.data.object.id.as_deref(), Some("rsv_1"), "{name}");
+                assert!(
+                    matches!(event, Event::UserCreated(event) if event.data.object.id == "usr_1"),
+                    "{name}"
+                );
             }
         }
+    }
+
+    #[test]
+    fn events_have_their_types_and_unknown_ones_are_kept() {
+        let unknown = r#"{"id":"evt_2","type":"spa.booked","created_at":"2023-11-14T22:13:20Z","test":true,"data":{"object":["a"]}}"#;
+        let signature = "t=1700000000,v1=3cad8d2ab4338ebd6b67b197ca365ee8f639ceaaa0f07cfea30a7423a1dcca14";
+        let at = UNIX_EPOCH + Duration::from_secs(1_700_000_000);
+        let event = verify_at(unknown.as_bytes(), signature, "whsec_new", at).expect("an event");
+        assert_eq!((event.id(), event.r#type(), event.is_test()), ("evt_2", "spa.booked", true));
+        assert!(matches!(&event, Event::Unknown(event) if event.data.object[0] == "a"));
+
+        let page = format!(r#"{{"items":[{BODY},{unknown}],"last_event_id":"evt_2","next_cursor":null}}"#);
+        let page: crate::models::EventPage = serde_json::from_str(&page).expect("a page");
+        assert!(matches!(&page.items[..], [Event::UserCreated(_), second] if *second == event));
+        // A known type without its object is an error, and not an event to ignore.
+        assert!(serde_json::from_str::<Event>(&unknown.replace("spa.booked", "user.created")).is_err());
     }
 }

@@ -14,10 +14,10 @@ const stay = { check_in: inDays(30), check_out: inDays(32), guests: 2 };
 const city = await auberge.cities.list({ q: "Monaco di Bav" }).first();
 console.log(`city: ${city.name}, ${city.country}`);
 
-const hotel = await auberge.hotels.list({ city: city.id, ...stay, sort: "price" }).first();
+const hotel = await auberge.search.listHotels({ city: city.id, ...stay, sort: "price" }).first();
 console.log(`hotel: ${hotel.name}`);
 
-const offers = await auberge.hotels.listOffers(hotel.id, stay).toArray();
+const offers = await auberge.offers.list(hotel.id, stay).toArray();
 const offer = offers.find((offer) => offer.cancellation.free_until);
 console.log(`offer: ${offer.name} for ${money(offer.total)}, one of ${offers.length}`);
 
@@ -53,4 +53,4 @@ reservation = await auberge.reservations.update(
 console.log(`changed: "${reservation.requests}"`);
 
 reservation = await auberge.reservations.cancel(reservation.id);
-console.log(`cancelled: ${money(reservation.refund.amount)} refunded`);
+console.log(`cancelled: ${money(reservation.refund.total)} refunded`);

@@ -3,7 +3,7 @@
  *
  * ```ts
  * const auberge = new Auberge({ url, clientId, clientSecret });
- * const hotel = await auberge.hotels.list({ city: "Munich", check_in: "2027-06-01", check_out: "2027-06-03" }).first();
+ * const hotel = await auberge.search.listHotels({ city: "Munich", check_in: "2027-06-01", check_out: "2027-06-03" }).first();
  * ```
  *
  * @packageDocumentation

@@ -1,7 +1,6 @@
 // Sends requests: with a token, an idempotency key, a time limit and retries.
 
 import { AubergeError, ConnectionError, problemOf, retryAfterOf } from "./errors.js";
-import { API_VERSION } from "./generated/resources.js";
 import type { AubergeOptions, CallOptions, KeyOption, MatchOption } from "./options.js";
 import { type Page, Pages } from "./pages.js";
 import { type Tokens, tokensOf } from "./tokens.js";
@@ -103,7 +102,6 @@ export class Transport {
   /** Returns a successful response, after one more request with a new token if the first one was refused. */
   async #call(call: Call, options: Options = {}): Promise<Response> {
     const headers = new Headers(options.headers);
-    headers.set("Auberge-Version", API_VERSION);
     if (options.ifMatch !== undefined) headers.set("If-Match", options.ifMatch);
     if (call.takesKey) headers.set("Idempotency-Key", options.idempotencyKey ?? crypto.randomUUID());
     if (call.body !== undefined) headers.set("Content-Type", "application/json");

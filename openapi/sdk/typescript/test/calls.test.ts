@@ -41,8 +41,8 @@ test("values of newer servers are accepted, also by the types", async (context) 
 test("operations of the cluster have numbers in paths, and keys", async (context) => {
   const { server, auberge } = await Server.start(context);
   server.next(json(200, {}), json(202, {}));
-  await auberge.cluster.getGroup("reservations", 0);
-  await auberge.cluster.drainNode("n1", {}, { dry_run: true });
+  await auberge.groups.get("reservations", 0);
+  await auberge.nodes.drain("n1", {}, { dry_run: true });
   assert.deepEqual(
     server.requests.map((request) => request.url),
     ["/v1/cluster/groups/reservations/0", "/v1/cluster/nodes/n1/drain?dry_run=true"],

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
 import { test } from "node:test";
-import { SignatureError, verifyWebhook } from "auberge";
+import { type Event, SignatureError, verifyWebhook } from "auberge";
+import { json, Server } from "./server.js";
 
-const body = '{"id":"evt_1","type":"reservation.confirmed","data":{"object":{"object":"reservation","id":"rsv_ż"}}}';
+const body = '{"id":"evt_1","type":"user.created","data":{"object":{"object":"user","id":"usr_ż"}}}';
 const now = Math.floor(Date.now() / 1000);
 
 function sign(time: number, ...secrets: string[]): string {
@@ -13,9 +14,22 @@ function sign(time: number, ...secrets: string[]): string {
 
 test("an event with a valid signature is returned", async () => {
   const event = await verifyWebhook(body, sign(now, "whsec_a"), "whsec_a");
-  assert.equal(event.type, "reservation.confirmed");
-  assert.equal(event.data.object.id, "rsv_ż");
+  assert.equal(event.type, "user.created");
+  assert.equal(event.data.object.id, "usr_ż");
   assert.equal((await verifyWebhook(Buffer.from(body), sign(now, "whsec_a"), "whsec_a")).id, "evt_1");
+});
+
+test("the type of an event narrows it, and unknown ones are kept", async (context) => {
+  const { server, auberge } = await Server.start(context);
+  const unknown = { id: "evt_2", type: "spa.booked", data: { object: ["a"] } };
+  server.next(json(200, { items: [JSON.parse(body), unknown], next_cursor: null }));
+  const read = (event: Event) => (event.type === "user.created" ? event.data.object.id : event.data.object);
+  assert.deepEqual((await auberge.events.list().toArray()).map(read), ["usr_ż", ["a"]]);
+
+  const text = JSON.stringify(unknown);
+  const signature = `t=${now},v1=${createHmac("sha256", "whsec_a").update(`${now}.${text}`).digest("hex")}`;
+  const event = await verifyWebhook(text, signature, "whsec_a");
+  assert.deepEqual(event, unknown);
 });
 
 test("while a secret is replaced, the old and the new one are valid", async () => {

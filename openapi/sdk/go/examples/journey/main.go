@@ -47,7 +47,7 @@ func journey(ctx context.Context) error {
 
 	checkIn := time.Now().AddDate(0, 0, 30).Format(date)
 	checkOut := time.Now().AddDate(0, 0, 32).Format(date)
-	hotels, err := client.Hotels.List(ctx, &auberge.ListHotelsParams{
+	hotels, err := client.Search.ListHotels(ctx, &auberge.SearchHotelsParams{
 		City: city.ID, CheckIn: checkIn, CheckOut: checkOut, Guests: 2, Sort: auberge.HotelSortPrice,
 	})
 	if err != nil {
@@ -59,7 +59,7 @@ func journey(ctx context.Context) error {
 	hotel := hotels.Items[0]
 	fmt.Printf("hotel: %s\n", hotel.Name)
 
-	offers, err := client.Hotels.ListOffers(ctx, hotel.ID, &auberge.ListOffersParams{CheckIn: checkIn, CheckOut: checkOut, Guests: 2})
+	offers, err := client.Offers.List(ctx, hotel.ID, &auberge.ListOffersParams{CheckIn: checkIn, CheckOut: checkOut, Guests: 2})
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ func journey(ctx context.Context) error {
 	if reservation.Status != auberge.ReservationStatusCancelled || reservation.Refund == nil {
 		return fmt.Errorf("the reservation is %s, with the refund %v", reservation.Status, reservation.Refund)
 	}
-	fmt.Printf("cancelled: a refund of %s is %s\n", price(reservation.Refund.Amount), reservation.Refund.Status)
+	fmt.Printf("cancelled: a refund of %s is %s\n", price(reservation.Refund.Total), reservation.Refund.Status)
 	return nil
 }
 

@@ -2,7 +2,7 @@
 
 ```python
 auberge = Auberge(url, client_id=client_id, client_secret=client_secret)
-hotel = auberge.hotels.list(city="Munich", check_in=date(2027, 6, 1), check_out=date(2027, 6, 3)).first()
+hotel = auberge.search.list_hotels(city="Munich", check_in=date(2027, 6, 1), check_out=date(2027, 6, 3)).first()
 ```
 
 The resources and bodies are in `auberge.models`.

@@ -9,7 +9,6 @@ from typing import TypeVar
 import httpx
 
 from auberge._async_resources import AsyncResources
-from auberge._codes import API_VERSION
 from auberge._resources import Resources
 from auberge._settings import Settings
 from auberge._tokens import ClientCredentials
@@ -124,7 +123,7 @@ class AsyncAuberge(AsyncResources):
 def _settings(url: str, timeout: float, max_tries: int, retry_pause: float) -> Settings:
     if not url.startswith(("https://", "http://")):
         raise AubergeError(f"url must begin with https:// or http://, but is {url!r}")
-    headers = {"Auberge-Version": API_VERSION, "User-Agent": f"auberge-python/{VERSION}"}
+    headers = {"User-Agent": f"auberge-python/{VERSION}"}
     return Settings(url.rstrip("/"), timeout, max_tries, retry_pause, headers)
 
 

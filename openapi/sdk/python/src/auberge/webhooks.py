@@ -3,12 +3,16 @@
 import hmac
 import time
 
+from pydantic import TypeAdapter
+
 from auberge.errors import AubergeError, SignatureError
 from auberge.models import Event
 
+_EVENT: TypeAdapter[Event] = TypeAdapter(Event)
+
 
 def verify_webhook(body: bytes | str, signature: str | None, secret: str, *, tolerance: float = 300) -> Event:
-    """Checks the signature of a webhook request and returns its event.
+    """Checks the signature of a webhook request and returns its event: an `UnknownEvent` if its type is newer than this package.
 
     - `body`: The body as it was received. Parsing it and writing it again can change it.
     - `signature`: The header `Auberge-Signature`. While a secret is replaced, it has a signature of each.
@@ -34,4 +38,4 @@ def verify_webhook(body: bytes | str, signature: str | None, secret: str, *, tol
         )
     if abs(time.time() - int(at)) > tolerance:
         raise SignatureError(f"the signature is more than {tolerance:g} seconds old")
-    return Event.model_validate_json(content)
+    return _EVENT.validate_json(content)

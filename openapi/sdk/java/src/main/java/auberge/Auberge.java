@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * Auberge auberge = Auberge.at("https://hotels.example").clientCredentials(id, secret).build();
- * HotelList hotels = auberge.hotels().list(new ListHotelsParams().city("Munich"));
+ * HotelList hotels = auberge.search().listHotels(new SearchHotelsParams().city("Munich"));
  * }</pre>
  *
  * Refused requests throw a {@link Problem}, and failed connections another {@link AubergeException}. Amounts are in minor units of

@@ -47,9 +47,7 @@ final class Transport {
 
     /** Sends a call. If its access token is refused, the token is renewed once. */
     private HttpResponse<byte[]> exchange(Call call, RequestOptions options, String accept) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(settings.url + call.target()))
-                                              .setHeader("Accept", accept)
-                                              .setHeader("Auberge-Version", Groups.API_VERSION);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(settings.url + call.target())).setHeader("Accept", accept);
         if (call.body() == null) {
             request.method(call.method(), BodyPublishers.noBody());
         } else {
