@@ -1,33 +1,133 @@
-"""Authentication, and answers that are right although Schemathesis reports them."""
+"""Authentication, real ids, the share of operations that succeed, and answers that are right although Schemathesis reports them."""
 
+import atexit
+import functools
 import json
 import os
-import urllib.parse
-import urllib.request
+import time
+import zlib
 from typing import Any
 
+import requests
 import schemathesis
+from scene import ARRANGEMENTS, OPERATIONS, Example, Scene, StepFailed, example_body, map_texts
+from schemathesis.core.parameters import ParameterLocation
 
 with open(os.environ["ADMIN"], encoding="utf-8") as file:
     ADMIN = json.load(file)
+SESSION = requests.Session()
+TOKEN_SECS = 120
+
+# By operation.
+scenes: dict[str, tuple[Scene, Example | None]] = {}
+not_arranged: dict[str, str] = {}
+phases_with_success: dict[str, set[str]] = {}
 
 
-@schemathesis.auth(refresh_interval=300)
+@functools.cache
+def token(_period: float) -> str:
+    credentials = (ADMIN["client_id"], ADMIN["client_secret"])
+    response = SESSION.post(f"{ADMIN['url']}/oauth/token", {"grant_type": "client_credentials"}, auth=credentials)
+    return response.json()["access_token"]
+
+
+def authorization() -> str:
+    """With an access token of the administrator's OAuth client."""
+    return f"Bearer {token(time.monotonic() // TOKEN_SECS)}"
+
+
+@schemathesis.auth(refresh_interval=TOKEN_SECS)
 class ClientCredentials:
-    """Access tokens of the administrator's OAuth client."""
-
     def get(self, _case: Any, _context: Any) -> str:
-        form = {
-            "grant_type": "client_credentials",
-            "client_id": ADMIN["client_id"],
-            "client_secret": ADMIN["client_secret"],
-        }
-        body = urllib.parse.urlencode(form).encode()
-        with urllib.request.urlopen(f"{ADMIN['url']}/oauth/token", body) as response:
-            return json.load(response)["access_token"]
+        return authorization()
 
-    def set(self, case: Any, token: str, _context: Any) -> None:
-        case.headers["Authorization"] = f"Bearer {token}"
+    def set(self, case: Any, value: str, _context: Any) -> None:
+        case.headers["Authorization"] = value
+
+
+def send(method: str, path: str, query: dict[str, Any], body: Any) -> requests.Response:
+    return SESSION.request(method, ADMIN["url"] + path, params=query, json=body, headers={"Authorization": authorization()})
+
+
+def new_scene() -> Scene:
+    return Scene(send, os.environ["LEFT_OUT"].split())
+
+
+shared_scene = functools.cache(new_scene)
+
+
+def scene_of(name: str) -> tuple[Scene, Example | None]:
+    """An operation has objects of its own, unless it only reads them, in any state."""
+    if name not in scenes:
+        is_shared = OPERATIONS[name]["method"] == "get" and name not in ARRANGEMENTS["steps"]
+        scene = shared_scene() if is_shared else new_scene()
+        try:
+            scenes[name] = scene, scene.arrange(name)
+        except StepFailed as failure:
+            scenes[name], not_arranged[name] = (scene, None), str(failure)
+    return scenes[name]
+
+
+def name_of(case: Any) -> str:
+    return case.operation.definition.raw["operationId"]
+
+
+@schemathesis.hook
+def before_call(_context: Any, case: Any, _options: Any) -> None:
+    """Puts real values into a case, and keeps what is invalid in it. Stateful tests take theirs from earlier responses."""
+    if case.meta is None or case.meta.phase.name == "stateful":
+        return
+    scene, example = scene_of(name_of(case))
+    if example and case.meta.phase.name == "examples":
+        case.path_parameters, case.query = dict(example.path), dict(example.query)
+        if example.body is not None:
+            case.body = example.body
+        for header in ("If-Match", "Idempotency-Key"):
+            case.headers.pop(header, None)
+        return
+    # From the data, so that a case that is repeated is the same. One in eight keeps its unknown ids.
+    lot = zlib.crc32(ascii((case.path_parameters, case.query, case.body)).encode()) % 8
+    if lot == 0:
+        return
+    places = (ParameterLocation.PATH, ParameterLocation.QUERY, ParameterLocation.BODY)
+    valid_path, valid_query, valid_body = (not case.meta.is_negative_at(place) for place in places)
+    for part in ("path_parameters", "query", "body"):
+        if (real := map_texts(getattr(case, part), scene.real_id)) != getattr(case, part):
+            setattr(case, part, real)
+    if example and valid_path:
+        case.path_parameters = dict(example.path)
+    # Half of the cases also get the other values that cannot be guessed, such as an offer and dates that can be booked.
+    if example and lot % 2:
+        if valid_query:
+            case.query = {**case.query, **example.query}
+        if valid_body and isinstance(case.body, dict) and isinstance(example.body, dict):
+            documented = example_body(name_of(case))
+            case.body = case.body | {name: value for name, value in example.body.items() if value != documented.get(name)}
+
+
+@schemathesis.hook
+def after_call(_context: Any, case: Any, response: Any) -> None:
+    name, method = name_of(case), case.method.lower()
+    phases = phases_with_success.setdefault(name, set())
+    if case.meta and 200 <= response.status_code < 300 and method == OPERATIONS[name]["method"]:
+        # The first success in a phase may have used the objects up, as a cancellation does.
+        if method != "get" and case.meta.phase.name not in phases:
+            scenes.pop(name, None)
+        phases.add(case.meta.phase.name)
+
+
+@atexit.register
+def report() -> None:
+    failed = sorted(name for name, phases in phases_with_success.items() if not phases)
+    if failed:
+        print("No success from:")
+    for name in failed:
+        print(f"  {name}", ARRANGEMENTS["steps"].get(name, {}).get("impossible") or not_arranged.get(name, ""))
+    if called := len(phases_with_success):
+        succeeded = called - len(failed)
+        generated = sum(bool(phases - {"examples"}) for phases in phases_with_success.values())
+        print(f"Success (2xx) from {succeeded} of {called} operations ({succeeded / called:.0%});", end=" ")
+        print(f"without the documented examples, from {generated} ({generated / called:.0%}).")
 
 
 def has_null(value: Any) -> bool:
