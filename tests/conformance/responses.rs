@@ -17,6 +17,13 @@ fn faults(schema: &Value, value: &Value, at: &str, found: &mut Vec<String>) {
         }
         return;
     }
+    if let Some(by) = schema["discriminator"]["propertyName"].as_str() {
+        match schema["discriminator"]["mapping"].get(value[by].as_str().unwrap_or_default()) {
+            Some(named) => faults(&serde_json::json!({ "$ref": named }), value, at, found),
+            None => fault(format!("{} is no documented `{by}`", value[by])),
+        }
+        return;
+    }
     if schema["enum"]
         .as_array()
         .or(schema["x-extensible-enum"].as_array())

@@ -7,6 +7,7 @@ from books import Books
 from business import Blocks, Commission, CompanyAccounts
 from channel_manager import ChannelManager
 from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
+from door_lock import DoorLock
 from feed import EventFeed
 from guests import ErasedGuests, GuestRegister, ReturningGuests
 from installation import Installation
@@ -38,6 +39,7 @@ class Auditor:
             Inventory(),
             ChannelManager(),
             EventFeed(),
+            DoorLock(site),
             NightReports(),
             self.books,
             InvoiceVat(closings),

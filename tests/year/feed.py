@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import replace
 
-from auberge.models import Event
+from auberge.models import Event, EventPayment, EventRefund, EventReservation
 
 from comparisons import Comparison, Facts
 from installation import Installation
@@ -20,7 +20,7 @@ class EventFeed(Comparison):
         self._last_id = ""
         self._latest: Facts = {}
         self._sums: Counter[tuple[str, str]] = Counter()
-        self._voided: set[str | None] = set()
+        self._voided: set[str] = set()
 
     def expected(self, ledger: Ledger) -> Facts:
         facts: Facts = {}
@@ -43,15 +43,20 @@ class EventFeed(Comparison):
 
     def _follow(self, site: Installation, event: Event) -> None:
         self._sums["the feed", "ids out of order"] += event.id <= self._last_id
-        self._last_id, about = event.id, event.data.object
-        if about.object == "reservation":
-            reference, balance = site.reference(about.id), about.balance and about.balance.amount
-            self._latest[reference, "latest state"] = (about.status, about.check_in, about.guests, balance)
-            if event.type in ONCE:
-                self._sums[reference, event.type] += 1
-        elif event.type in ("payment.succeeded", "refund.succeeded") and about.amount:
-            sign = 1 if about.object == "payment" else -1
-            self._sums[site.reference(about.reservation_id), "payments less refunds"] += sign * about.amount.amount
-        elif about.object == "payment" and about.status == "voided" and about.amount and about.id not in self._voided:
-            self._voided.add(about.id)
-            self._sums[site.reference(about.reservation_id), "payments less refunds"] -= about.amount.amount
+        self._last_id = event.id
+        match getattr(event.data, "object", None):
+            case EventReservation() as about:
+                reference, state = site.reference(about.id), (about.status, about.check_in, about.guests)
+                self._latest[reference, "latest state"] = (*state, about.balance.amount)
+                if event.type in ONCE:
+                    self._sums[reference, event.type] += 1
+            case EventPayment() as payment if event.type == "payment.succeeded":
+                self._add(site, payment.reservation_id, payment.amount or 0)
+            case EventPayment(status="voided") as payment if payment.id not in self._voided:
+                self._voided.add(payment.id)
+                self._add(site, payment.reservation_id, -(payment.amount or 0))
+            case EventRefund() as refund if event.type == "refund.succeeded":
+                self._add(site, refund.reservation_id, -refund.amount)
+
+    def _add(self, site: Installation, reservation_id: str, amount: int) -> None:
+        self._sums[site.reference(reservation_id), "payments less refunds"] += amount

@@ -20,6 +20,7 @@ from auditor import Auditor
 from bank import Charge
 from beds24 import OLD_STAY
 from documents import Documents
+from door_lock import PLANNED_MOVE, plan_move
 from hotel import CHECK_IN, DAY_END, EVENING, MORNING
 from installation import Installation
 from ledger import Entry, Ledger
@@ -136,8 +137,8 @@ class Play:
         self.documents = Documents()
         self.counts: Counter[str] = Counter()
         """The steps and faults so far, by kind."""
-        self.cases: Counter[str] = Counter(dict.fromkeys([*DECISIVE_STEPS, OLD_STAY_EDITED], 0))
-        """Those at Beds24 that were played so far."""
+        self.cases: Counter[str] = Counter(dict.fromkeys([*DECISIVE_STEPS, OLD_STAY_EDITED, PLANNED_MOVE], 0))
+        """The rare cases that were played so far."""
         self._random, self._patience = Random(seed), patience
         list(site.pool.map(lambda company: office.add_company(site, company), script.companies))
 
@@ -171,6 +172,8 @@ class Play:
         if is_day_lost:
             self.auditor.books.forget(day - DAY)
         differences += office.issue_withheld_invoices(self.site, self.ledger)
+        if day.weekday() == 0 or not self.cases[PLANNED_MOVE]:
+            self.cases[PLANNED_MOVE] += plan_move(self.site, day)
         if nights_to_comparison == 0:
             differences += self.auditor.compare(self.ledger)
         else:

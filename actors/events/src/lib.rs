@@ -20,7 +20,6 @@
 mod apply;
 mod effects;
 mod event;
-mod event_records;
 mod invariants;
 mod query;
 pub mod rest;

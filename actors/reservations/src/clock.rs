@@ -35,9 +35,14 @@ impl HotelClock {
         match self.ahead_millis {
             None => turn.schedule(at, timer),
             Some(ahead_millis) => {
-                // The id only distinguishes timers with the same time. A refund and a collection both fall
-                // due at the end of a day.
-                let key = ReservationId(reservation.0 ^ u128::from(matches!(timer, Timer::SendRefund(_))));
+                // The id only distinguishes timers with the same time. A refund, a collection and a move all
+                // fall due at the end of a day.
+                let kind = match timer {
+                    Timer::SendRefund(_) => 1,
+                    Timer::AnnounceMoves(..) => 2,
+                    _ => 0,
+                };
+                let key = ReservationId(reservation.0 ^ kind);
                 turn.put(&HOTEL_TIMERS, &(self.hotel, at, key), &timer);
                 turn.schedule(plus_millis(at, -ahead_millis), Timer::TestClock(self.hotel));
             }

@@ -31,6 +31,7 @@ pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i
         // These depend on the dates of a stay, not on when the timer was set.
         Timer::CutOffBlock(_)
         | Timer::CloseDay(_)
+        | Timer::AnnounceMoves(..)
         | Timer::ExpireOption(_)
         | Timer::InviteToRegister(_)
         | Timer::InviteToReview(_)

@@ -53,7 +53,8 @@ pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
                 }
             }
         }
-        turn.put(&EVENTS, &id, &Event { id, at: request.at, change });
+        let is_test = change.object.is_test().unwrap_or(request.is_test);
+        turn.put(&EVENTS, &id, &Event { id, at: request.at, is_test, change });
     }
     for (list, events) in listed {
         let Some(&(last, _)) = events.last() else { continue };

@@ -22,7 +22,7 @@ pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery
     let at = turn.now();
     let change = Change { kind: EventType::EndpointTest, object: EventObject::Endpoint(request.endpoint) };
     turn.put(&FEED, &0, &feed);
-    turn.put(&EVENTS, &id, &Event { id, at, change: change.clone() });
+    turn.put(&EVENTS, &id, &Event { id, at, is_test: true, change: change.clone() });
     Ok(request_delivery(turn, request.endpoint, id, &change))
 }
 

@@ -1,5 +1,6 @@
 //! The REST API: the feed of events, webhook endpoints, and the security log.
 
+mod door_access;
 mod endpoints;
 mod feed;
 mod follower;
@@ -16,8 +17,6 @@ use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
 
-pub use crate::event::{Event, EventData, EventNight, EventObject, EventPrice};
-pub use crate::event_records::{EventFolioLine, EventOutage};
 use crate::webhook::{AddressRule, Keys};
 use follower::Follower;
 
@@ -29,6 +28,7 @@ const EVENT_READERS: AnyScope = AnyScope(&[
     scope::HOTEL_READ,
     scope::RATES_READ,
     scope::ROOMS_READ,
+    scope::STAYS_READ,
     scope::PROFILE,
     scope::CLUSTER_MANAGE,
 ]);
@@ -69,7 +69,13 @@ pub fn api(
     let follower = Follower::new(client.clone(), credentials);
     let shared = Shared { client, cursors };
     let security_log = security_log::Api { shared: shared.clone() };
-    (feed::Api::new(shared.clone(), follower), endpoints::Api { shared, keys, rule }, security_log)
+    let door_access = door_access::Api { shared: shared.clone() };
+    (
+        feed::Api::new(shared.clone(), follower),
+        endpoints::Api { shared, keys, rule },
+        security_log,
+        door_access,
+    )
 }
 
 impl Shared {

@@ -43,8 +43,10 @@ struct SecurityEntry {
     backup_id: Option<String>,
     /// The reservation that it concerns; for an export or an erasure, the person's latest at the hotel
     reservation_id: Option<String>,
-    /// The amount that was charged, given back, paid out or taken off a price
-    amount: Option<api_types::Money>,
+    /// The amount that was charged, given back, paid out or taken off a price, in minor units
+    amount: Option<i64>,
+    /// The currency of `amount` (ISO 4217)
+    currency: Option<String>,
     /// The release before an upgrade
     from_release: Option<String>,
     /// The release after it
@@ -79,7 +81,8 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             refund_id: action.refund.map(|(_, refund)| refund.to_string()),
             backup_id: action.backup,
             reservation_id: reservation.map(|reservation| reservation.to_string()),
-            amount: money.map(|money| api_types::Money::new(money.amount, money.currency)),
+            amount: money.map(|money| money.amount),
+            currency: money.map(|money| money.currency.to_string()),
             from_release,
             to_release,
             person_count: action.people,

@@ -65,6 +65,7 @@ pub fn owned(kind: EventType, id: u128, owner: &str, hotel: HotelId) -> Change {
         payment_requested: None,
         room_types: Vec::new(),
         stays: Vec::new(),
+        is_test: false,
     };
     Change { kind, object: EventObject::Reservation(Box::new(reservation)) }
 }
@@ -101,7 +102,7 @@ pub fn user(id: u128) -> Change {
 /// Publishes changes, as reservations does.
 pub fn publish(bench: &Bench<Events>, changes: Vec<Change>) {
     let at = bench.now();
-    bench.call(&Principal::service("reservations"), Publish { changes, at }).unwrap();
+    bench.call(&Principal::service("reservations"), Publish { changes, at, is_test: false }).unwrap();
 }
 
 /// The events that a caller sees after a position.

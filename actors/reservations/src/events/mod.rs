@@ -1,19 +1,21 @@
 //! Publishes changes to the event feed. [`versions`] derives the events of a reservation, and [`stays`] those
-//! of its stays.
+//! of its stays, with their [`doors`].
 
+pub(crate) mod doors;
 pub(crate) mod stays;
 pub(crate) mod versions;
 
 use contracts::events::{
     Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, ReservationChange,
 };
+use contracts::payments::BankMode;
 use contracts::reservations::{InvoiceContent, Invoiced, Payer, Reservation, Room, Status};
 use domain::{HotelId, Money};
 use group::Turn;
 use protocol::Timestamp;
 
 use crate::Reservations;
-use crate::state::HotelRow;
+use crate::state::{BANK, HotelRow};
 
 /// Publishes a hotel's events, in order. `at` is the time at the hotel.
 pub(crate) fn publish(
@@ -22,7 +24,8 @@ pub(crate) fn publish(
     at: Timestamp,
     changes: Vec<Change>,
 ) {
-    turn.emit(hotel.0, Publish { changes, at });
+    let is_test = turn.get(&BANK, &0).is_some_and(BankMode::is_test);
+    turn.emit(hotel.0, Publish { changes, at, is_test });
 }
 
 /// The events for a reservation that is being written. `before` is its stored status.
@@ -72,6 +75,7 @@ pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Vec<Change> {
             owner: owner_for(reservation, lines.first()?.payer),
             balance: Money::new(reservation.folio.balance(), reservation.currency),
             lines,
+            is_test: reservation.origin.is_test(),
         };
         Some(Change { kind: EventType::FolioLinesPosted, object: EventObject::Folio(Box::new(folio)) })
     };
@@ -106,6 +110,7 @@ pub(crate) fn of_invoice(
         folio_lines: invoiced.lines.clone(),
         cancels: content.cancels.map(|cancelled| cancelled.id),
         credit_note: invoiced.credit_note.as_ref().map(|note| note.id).filter(|note| *note != content.id),
+        is_test: content.is_test,
         updated_at: invoiced.updated_at,
     };
     let kind = if is_new { EventType::InvoiceCreated } else { EventType::InvoiceUpdated };

@@ -1,12 +1,17 @@
 //! Derives the events of individual stays by comparing a reservation before and after a change. They cover a
-//! stay from arrival to its end.
+//! stay from its arrival, or from the choice of its room by staff, to its end.
 
-use contracts::events::{Change, EventObject, EventType, StayProgress};
+use std::collections::BTreeSet;
+
+use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{Reservation, Stay, StayStatus};
+use domain::{Date, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::state::{ROOM_TYPES, ROOMS};
+use super::doors::{LocalTime, periods};
+use crate::clock::{self, HotelClock};
+use crate::state::{RESERVATIONS, ROOM_TYPES, ROOMS, Timer};
 use crate::{Reservations, events, zone};
 
 /// Publishes the stay events of a reservation that was written. They go in a separate message, because rooms
@@ -29,42 +34,93 @@ pub(crate) fn publish(
         let old = before.and_then(|before| before.all_stays().find(|(old, _)| old.number == stay.number));
         let was = old.map_or(StayStatus::Expected, |(_, was)| was);
         let has_other_nights = || old.is_some_and(|(old, _)| !are_same_rooms(old, stay));
+        let old_doors = before.zip(old).map(|(before, old)| periods(before, old)).unwrap_or_default();
+        let has_other_doors = old_doors != periods(after, (stay, status));
         let was_in_house = was == StayStatus::InHouse;
         let kind = match status {
             StayStatus::InHouse if !was_in_house => EventType::StayCheckedIn,
             StayStatus::InHouse if has_other_nights() => EventType::StayUpdated,
+            StayStatus::Expected if has_other_doors => EventType::StayUpdated,
             // Stays that were over before their import have no events.
             _ if status == was || old.is_none() => continue,
             StayStatus::Departed => EventType::StayCheckedOut,
             StayStatus::NoShow => EventType::StayNoShow,
-            StayStatus::Cancelled if was_in_house || after.stay(stay.number).is_none() => {
+            StayStatus::Cancelled if was_in_house || has_other_doors || after.stay(stay.number).is_none() => {
                 EventType::StayCancelled
             }
             StayStatus::Expected if was != StayStatus::Cancelled => EventType::StayUpdated,
             StayStatus::Expected | StayStatus::InHouse | StayStatus::Cancelled => continue,
         };
-        // Before arrival the room can still change, so it is not shown to the booking's owner.
         let has_room = was_in_house || matches!(status, StayStatus::InHouse | StayStatus::Departed);
         changes.push(Change { kind, object: object(turn, after, (stay, status), has_room, now) });
     }
     if !changes.is_empty() {
         events::publish(turn, after.hotel, now, changes);
+        schedule_moves(turn, before, after);
     }
 }
 
-/// The events for a reservation's in-house stays, after automatic assignment has given one of them a room.
+/// The events for a reservation's stays that only staff can move, after one of them has got or lost a room by itself.
 pub(crate) fn of_assignment(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
     now: Timestamp,
 ) -> Vec<Change> {
-    let in_house = reservation.all_stays().filter(|(_, status)| *status == StayStatus::InHouse);
-    in_house
-        .map(|stay| Change {
-            kind: EventType::StayUpdated,
-            object: object(turn, reservation, stay, true, now),
-        })
-        .collect()
+    let is_fixed = |(stay, status): &(&Stay, StayStatus)| {
+        *status == StayStatus::InHouse || (*status == StayStatus::Expected && stay.is_room_locked)
+    };
+    let updated = |stay: (&Stay, StayStatus)| Change {
+        kind: EventType::StayUpdated,
+        object: object(turn, reservation, stay, stay.1 == StayStatus::InHouse, now),
+    };
+    reservation.all_stays().filter(is_fixed).map(updated).collect()
+}
+
+/// Sets a timer for each later day on which guests in the house move, unless the stored version `before` has set it.
+pub(crate) fn schedule_moves(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let days = |of: &Reservation| of.all_stays().flat_map(moving_days).collect::<BTreeSet<_>>();
+    for date in days(after).difference(&before.map(days).unwrap_or_default()) {
+        schedule(turn, after, *date);
+    }
+}
+
+/// Returns whether the day is still to come.
+fn schedule(turn: &mut Turn<'_, Reservations>, of: &Reservation, date: Date) -> bool {
+    let clock = HotelClock::of(turn, of.hotel);
+    let local = local_time(turn, of, clock.now);
+    let begins_at = local.times.day_end.on(date, &local.zone);
+    if begins_at > clock.now {
+        clock.schedule(turn, begins_at, of.id, Timer::AnnounceMoves(of.id, date));
+    }
+    begins_at > clock.now
+}
+
+/// Publishes the stays that still move on this date. The reservation does not change.
+pub(crate) fn announce_moves(turn: &mut Turn<'_, Reservations>, id: ReservationId, date: Date) {
+    let Some(found) = turn.get(&RESERVATIONS, &id) else { return };
+    // The hotel may have moved the end of its day.
+    if schedule(turn, &found, date) {
+        return;
+    }
+    let now = clock::now(turn, found.hotel);
+    let moving = found.all_stays().filter(|stay| moving_days(*stay).contains(&date));
+    let changes: Vec<_> = moving
+        .map(|stay| Change { kind: EventType::StayUpdated, object: object(turn, &found, stay, true, now) })
+        .collect();
+    if !changes.is_empty() {
+        events::publish(turn, found.hotel, now, changes);
+    }
+}
+
+/// The days on which a stay in house leaves a room for another one, or for none.
+fn moving_days((stay, status): (&Stay, StayStatus)) -> Vec<Date> {
+    let moves =
+        stay.nights.windows(2).filter(|two| status == StayStatus::InHouse && two[0].room != two[1].room);
+    moves.map(|two| two[1].date).collect()
 }
 
 fn are_same_rooms(one: &Stay, other: &Stay) -> bool {
@@ -72,24 +128,18 @@ fn are_same_rooms(one: &Stay, other: &Stay) -> bool {
     rooms(one) == rooms(other)
 }
 
+fn local_time(turn: &Turn<'_, Reservations>, of: &Reservation, now: Timestamp) -> LocalTime {
+    let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
+    LocalTime { times: facts.times, zone: zone::in_turn(turn, &facts.time_zone), now }
+}
+
 fn object(
     turn: &Turn<'_, Reservations>,
     of: &Reservation,
-    (stay, status): (&Stay, StayStatus),
-    has_room: bool,
+    stay: (&Stay, StayStatus),
+    shows_room: bool,
     now: Timestamp,
 ) -> EventObject {
-    let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
-    let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now);
-    let night = stay.night_around(today);
-    let room = night.room.filter(|_| has_room).and_then(|room| turn.get(&ROOMS, &(of.hotel, room)));
-    EventObject::Stay(Box::new(StayProgress {
-        reservation: of.id,
-        version: of.version,
-        hotel: of.hotel,
-        owner: of.booker.owner.subject().into_owned(),
-        stay: (stay, status).into(),
-        room_type: room.as_ref().map_or(night.room_type, |room| room.room_type),
-        room: room.map(|room| (room.id, room.number)),
-    }))
+    let find_room = |room| turn.get(&ROOMS, &(of.hotel, room));
+    EventObject::Stay(Box::new(local_time(turn, of, now).progress(of, stay, shows_room, find_room)))
 }

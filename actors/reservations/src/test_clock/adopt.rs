@@ -108,6 +108,7 @@ fn bookings(
         }
         collect::schedule(turn, &found, clock.now);
         register::schedule(turn, &found);
+        crate::events::stays::schedule_moves(turn, None, &found);
         if let Some(at) = found.refund_due_at().filter(|_| found.dates().check_in() <= today) {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }

@@ -166,6 +166,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
                     | Timer::Collect(_)
                     | Timer::CutOffBlock(_)
                     | Timer::CloseDay(_)
+                    | Timer::AnnounceMoves(..)
             )
         {
             turn.schedule(key.1, timer);
@@ -178,6 +179,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
             Timer::InviteToRegister(reservation) => register::invite(turn, reservation),
             Timer::Collect(reservation) => collect::wake(turn, reservation),
+            Timer::AnnounceMoves(id, date) => crate::events::stays::announce_moves(turn, id, date),
             Timer::CutOffBlock(block) => crate::blocks::edit::cut_off(turn, block),
             Timer::CloseDay(_) => {
                 fired += books::close::wake(turn, hotel) / ROWS_OF_TIMER;

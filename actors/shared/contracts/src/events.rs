@@ -6,6 +6,7 @@
 mod delivery;
 mod endpoint;
 mod event;
+mod event_type;
 mod records;
 mod security;
 mod stay;
@@ -25,16 +26,17 @@ pub use endpoint::{
     GetEndpoint, ListEndpoints, RotateSecret, UpdateEndpoint,
 };
 pub use event::{
-    AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
-    RefundChange, ReservationChange,
+    AvailabilityChange, Change, Event, EventObject, PaymentChange, RatesChange, RatesNight, RefundChange,
+    ReservationChange,
 };
+pub use event_type::EventType;
 pub use records::CompanyPaymentChange;
 pub use records::{BlockChange, FolioChange, InvoiceChange, LineKind, PostedLine, RoomChange};
 pub use security::{
     ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
     SecurityKind, SecurityPage,
 };
-pub use stay::{StayOutline, StayProgress};
+pub use stay::{Door, StayOutline, StayProgress};
 pub use viewer::{Viewer, audiences, lists};
 
 /// Callers who may read events, as far as these are theirs: see [`Viewer`].
@@ -45,6 +47,7 @@ const READERS: Access = crate::any_of!(
     HOTEL_READ,
     RATES_READ,
     ROOMS_READ,
+    STAYS_READ,
     INVOICES_READ,
     CLUSTER_MANAGE
 );
@@ -63,6 +66,8 @@ pub struct Publish {
     pub changes: Vec<Change>,
     /// The time of the change, by the clock of the sender.
     pub at: Timestamp,
+    /// For the objects that do not say it themselves: whether the sender worked with a test bank.
+    pub is_test: bool,
 }
 
 impl Publish {
@@ -70,7 +75,7 @@ impl Publish {
     pub fn gap(lost: protocol::LostPeriod) -> Self {
         let since = Some(lost.since).filter(|since| *since != Timestamp::default());
         let change = Change { kind: EventType::FeedGap, object: EventObject::Gap { since } };
-        Self { changes: vec![change], at: lost.until }
+        Self { changes: vec![change], at: lost.until, is_test: false }
     }
 }
 

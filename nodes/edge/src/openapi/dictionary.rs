@@ -35,6 +35,10 @@ impl DataDictionary {
 
     /// Completes the schema of a member. `sent` is whether clients send it.
     pub(super) fn complete(&self, owner: &str, name: &str, schema: &mut Value, sent: bool) {
+        // A constant needs no further description.
+        if schema["enum"].as_array().is_some_and(|values| values.len() == 1) {
+            return;
+        }
         let members = &self.0["members"];
         for key in [format!("{owner}.{name}"), name.to_owned()] {
             let entry = &members[key];

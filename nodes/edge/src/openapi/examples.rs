@@ -56,6 +56,9 @@ impl Examples<'_> {
         if let Some(example) = schema.get("example") {
             return example.clone();
         }
+        if let Some(first) = schema["oneOf"].get(0) {
+            return self.value(first, depth + 1);
+        }
         if let Some(first) = schema["enum"].get(0).or_else(|| schema["x-extensible-enum"].get(0)) {
             return first.clone();
         }

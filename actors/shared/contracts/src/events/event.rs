@@ -8,140 +8,9 @@ use domain::{
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FolioChange, InvoiceChange, RoomChange, StayOutline, StayProgress};
+use super::{EventType, FolioChange, InvoiceChange, RoomChange, StayOutline, StayProgress};
 use crate::payments::{self, HotelMethod, PaymentStatus};
 use crate::reservations::{Reservation, Status};
-
-macro_rules! event_types {
-    ($($(#[$doc:meta])* $name:ident = $text:literal,)+) => {
-        /// The event type. Stored by position: types are only appended.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-        pub enum EventType {
-            $($(#[$doc])* $name,)+
-        }
-
-        impl EventType {
-            /// All types.
-            pub const ALL: &[Self] = &[$(Self::$name),+];
-
-            /// The name in the REST API.
-            pub const fn as_str(self) -> &'static str {
-                match self {
-                    $(Self::$name => $text,)+
-                }
-            }
-        }
-    };
-}
-
-event_types! {
-    /// In any status. One that is not held also has the event of its status.
-    ReservationCreated = "reservation.created",
-    ReservationConfirmed = "reservation.confirmed",
-    ReservationCancelled = "reservation.cancelled",
-    /// The hold ended without payment.
-    ReservationExpired = "reservation.expired",
-    ReservationCheckedIn = "reservation.checked_in",
-    ReservationCheckedOut = "reservation.checked_out",
-    ReservationNoShow = "reservation.no_show",
-    /// Any other change, such as guest details, an extended hold or a refund.
-    ReservationUpdated = "reservation.updated",
-    PaymentCreated = "payment.created",
-    /// The guest has to authenticate (3-D Secure).
-    PaymentRequiresAction = "payment.requires_action",
-    PaymentSucceeded = "payment.succeeded",
-    PaymentFailed = "payment.failed",
-    RefundCreated = "refund.created",
-    RefundSucceeded = "refund.succeeded",
-    /// Possibly after it had succeeded.
-    RefundFailed = "refund.failed",
-    /// The number of rooms that can be sold on some nights.
-    AvailabilityUpdated = "availability.updated",
-    /// Prices or restrictions of some nights.
-    RatesUpdated = "rates.updated",
-    HotelCreated = "hotel.created",
-    /// The hotel, its room types or its rate plans.
-    HotelUpdated = "hotel.updated",
-    UserCreated = "user.created",
-    UserUpdated = "user.updated",
-    UserDeleted = "user.deleted",
-    /// The owner of a webhook endpoint tests it.
-    EndpointTest = "webhook_endpoint.test",
-    /// Earlier events are missing.
-    FeedGap = "feed.gap",
-    /// Any other change of the status or of the refunded amount.
-    PaymentUpdated = "payment.updated",
-    /// All lines that one change of a reservation has added to its folio.
-    FolioLinesPosted = "folio.lines_posted",
-    /// An invoice or a credit note was issued or imported.
-    InvoiceCreated = "invoice.created",
-    /// Its open amount has changed, a credit note has cancelled it, or its buyer was erased.
-    InvoiceUpdated = "invoice.updated",
-    RoomCreated = "room.created",
-    /// Its number, type, condition or periods out of order.
-    RoomUpdated = "room.updated",
-    RoomDeleted = "room.deleted",
-    GuestCreated = "guest.created",
-    /// The guest's details or notes, or a duplicate was merged into the record.
-    GuestUpdated = "guest.updated",
-    /// The record was a duplicate, and is now a part of another one.
-    GuestMerged = "guest.merged",
-    /// It was erased, or its only reservation has another guest now.
-    GuestDeleted = "guest.deleted",
-    BlockCreated = "block.created",
-    /// Its details, such as its status, its rooms or its cut-off. A pick-up has the events of its reservation.
-    BlockUpdated = "block.updated",
-    /// Its remaining rooms went back on sale, at its cut-off or earlier.
-    BlockReleased = "block.released",
-    CompanyCreated = "company.created",
-    CompanyUpdated = "company.updated",
-    /// A payment of a company, a refund of its credit, a write-off on its account, or the reversal of one.
-    CompanyPaymentCreated = "company_payment.created",
-    /// It settles other invoices, or was refunded or reversed.
-    CompanyPaymentUpdated = "company_payment.updated",
-    /// Also when a check-out is undone.
-    StayCheckedIn = "stay.checked_in",
-    StayCheckedOut = "stay.checked_out",
-    StayNoShow = "stay.no_show",
-    /// Alone, or while its guests were in the house.
-    StayCancelled = "stay.cancelled",
-    /// It is expected again, or its dates or its room have changed while its guests are in the house.
-    StayUpdated = "stay.updated",
-    /// A chargeback or an inquiry.
-    PaymentDisputed = "payment.disputed",
-    /// Any change of a dispute other than a decision.
-    PaymentDisputeUpdated = "payment.dispute_updated",
-    PaymentDisputeWon = "payment.dispute_won",
-    PaymentDisputeLost = "payment.dispute_lost",
-    /// The night audit has sealed a day of the books.
-    BusinessDayClosed = "business_day.closed",
-    /// A sale without a booking.
-    SaleCreated = "sale.created",
-    SaleReversed = "sale.reversed",
-}
-
-impl std::str::FromStr for EventType {
-    type Err = ();
-
-    fn from_str(text: &str) -> Result<Self, ()> {
-        Self::ALL.iter().copied().find(|kind| kind.as_str() == text).ok_or(())
-    }
-}
-
-impl std::fmt::Display for EventType {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(self.as_str())
-    }
-}
-
-input::text_form!(
-    EventType,
-    Self,
-    input::Shape::line(0, 64),
-    input::Code::new("not-an-event-type"),
-    Self::EndpointTest,
-    |text| text.parse().ok()
-);
 
 /// An event of the feed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -149,6 +18,8 @@ pub struct Event {
     pub id: EventId,
     /// The time of the change, by the clock of the service that reported it.
     pub at: Timestamp,
+    /// [`EventObject::is_test`], or else [`Publish::is_test`](super::Publish::is_test).
+    pub is_test: bool,
     pub change: Change,
 }
 
@@ -202,14 +73,19 @@ pub enum EventObject {
     Stay(Box<StayProgress>),
     BusinessDay {
         hotel: HotelId,
+        /// The series of the books. A new one can close the same date again.
+        series: u32,
         seal: crate::reservations::DaySeal,
     },
     Sale {
         hotel: HotelId,
+        /// The series of the books. Each numbers its sales from 1.
+        series: u32,
         number: u32,
         date: Date,
         paid: Money,
         method: HotelMethod,
+        is_test: bool,
     },
 }
 
@@ -232,6 +108,19 @@ impl EventObject {
             Self::CompanyPayment(payment) => Some(payment.hotel),
             Self::Sale { hotel, .. } => Some(*hotel),
             Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
+        }
+    }
+
+    /// Whether it is a test, if its record has stored that.
+    pub fn is_test(&self) -> Option<bool> {
+        match self {
+            Self::Reservation(reservation) => Some(reservation.is_test),
+            Self::Stay(stay) => Some(stay.is_test),
+            Self::Folio(folio) => Some(folio.is_test),
+            Self::Invoice(invoice) => Some(invoice.is_test),
+            Self::CompanyPayment(payment) => Some(payment.is_test),
+            Self::Sale { is_test, .. } => Some(*is_test),
+            _ => None,
         }
     }
 
@@ -295,6 +184,7 @@ pub struct ReservationChange {
     pub room_types: Vec<RoomTypeId>,
     /// With those that were cancelled alone.
     pub stays: Vec<StayOutline>,
+    pub is_test: bool,
 }
 
 impl From<&Reservation> for ReservationChange {
@@ -327,6 +217,7 @@ impl From<&Reservation> for ReservationChange {
             payment_requested: reservation.payment_request().map(|request| request.amount),
             room_types,
             stays: reservation.all_stays().map(StayOutline::from).collect(),
+            is_test: reservation.origin.is_test(),
         }
     }
 }

@@ -16,6 +16,7 @@ pub struct FolioChange {
     /// The sum of all lines of the folio that no company pays.
     pub balance: Money,
     pub lines: Vec<PostedLine>,
+    pub is_test: bool,
 }
 
 /// A line of a folio without its description. Amounts are in minor units.
@@ -119,6 +120,7 @@ pub struct InvoiceChange {
     pub cancels: Option<InvoiceId>,
     /// Of an invoice: the credit note that has cancelled it.
     pub credit_note: Option<InvoiceId>,
+    pub is_test: bool,
     pub updated_at: Timestamp,
 }
 
@@ -138,6 +140,7 @@ pub struct CompanyPaymentChange {
     /// The part that settles no invoice.
     pub credit: i64,
     pub invoices: Vec<InvoiceId>,
+    pub is_test: bool,
     pub updated_at: Timestamp,
 }
 

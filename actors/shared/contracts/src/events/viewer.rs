@@ -28,7 +28,7 @@ pub struct Viewer {
 }
 
 /// The scopes by which a hotel's events are read. Stored by position: only appended.
-const READING: [&str; 7] = [
+const READING: [&str; 8] = [
     scope::RESERVATIONS_READ,
     scope::PAYMENTS_READ,
     scope::HOTEL_READ,
@@ -36,6 +36,7 @@ const READING: [&str; 7] = [
     scope::ROOMS_READ,
     scope::INVOICES_READ,
     scope::BOOKS_READ,
+    scope::STAYS_READ,
 ];
 
 /// A set of the scopes by which a hotel's events are read: one bit for each.
@@ -46,6 +47,7 @@ pub struct Subjects(u32);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Topic {
     Reservations,
+    Stays,
     /// Folio lines, invoices and credit notes.
     Billing,
     Payments,
@@ -72,7 +74,7 @@ impl Topic {
             | ReservationCheckedOut
             | ReservationNoShow
             | ReservationUpdated => Self::Reservations,
-            StayCheckedIn | StayCheckedOut | StayNoShow | StayCancelled | StayUpdated => Self::Reservations,
+            StayCheckedIn | StayCheckedOut | StayNoShow | StayCancelled | StayUpdated => Self::Stays,
             FolioLinesPosted | InvoiceCreated | InvoiceUpdated => Self::Billing,
             PaymentCreated
             | PaymentRequiresAction
@@ -104,6 +106,7 @@ impl Topic {
     const fn scopes(self) -> &'static [&'static str] {
         match self {
             Self::Reservations | Self::Guests => &[scope::RESERVATIONS_READ],
+            Self::Stays => &[scope::STAYS_READ, scope::RESERVATIONS_READ],
             Self::Billing | Self::Companies => &[scope::INVOICES_READ, scope::RESERVATIONS_READ],
             Self::CompanyPayments => &[scope::INVOICES_READ],
             Self::Payments => &[scope::PAYMENTS_READ],
@@ -198,7 +201,7 @@ impl Viewer {
         let owns = |owner: &String| !self.subject.is_empty() && *owner == self.subject;
         let (topic, is_own) = match object {
             EventObject::Reservation(reservation) => (Topic::Reservations, owns(&reservation.owner)),
-            EventObject::Stay(stay) => (Topic::Reservations, owns(&stay.owner)),
+            EventObject::Stay(stay) => (Topic::Stays, owns(&stay.owner)),
             EventObject::Folio(folio) => (Topic::Billing, owns(&folio.owner)),
             EventObject::Invoice(invoice) => (Topic::Billing, owns(&invoice.owner)),
             EventObject::Payment(payment) => (Topic::Payments, payment.owners.iter().any(owns)),
@@ -222,7 +225,7 @@ impl Viewer {
 
     fn reads_own(&self, topic: Topic) -> bool {
         match topic {
-            Topic::Reservations | Topic::Billing => self.reservations,
+            Topic::Reservations | Topic::Stays | Topic::Billing => self.reservations,
             Topic::Payments => self.payments,
             Topic::Account => self.profile,
             Topic::Books | Topic::Companies | Topic::CompanyPayments => false,

@@ -17,7 +17,16 @@ pub struct BookingOrigin {
     /// The test bank in use when it was booked. `None` for real bookings, and for bookings from imports and
     /// portals.
     pub test_bank: Option<crate::payments::BankMode>,
+    /// Whether it was made at a demo hotel.
+    pub is_demo: bool,
     /// Whether it is a test booking whose bank has been replaced. It then has no guest records, no register
     /// entries, and no task in the night audit.
     pub is_discarded: bool,
+}
+
+impl BookingOrigin {
+    /// Whether the reservation is a test.
+    pub const fn is_test(&self) -> bool {
+        self.test_bank.is_some() || self.is_demo
+    }
 }

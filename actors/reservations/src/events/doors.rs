@@ -1,0 +1,128 @@
+//! The doors that open for a stay, and when. A stay has doors while its guests are in the house, and before that if staff
+//! has chosen its room. A room that automatic assignment can still change is no door.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::events::{Door, StayProgress};
+use contracts::reservations::{
+    ListDoorAccess, Nights, Refusal, Reservation, Room, State, Stay, StayStatus, TimelineEvent,
+};
+use contracts::{scope, staff_may};
+use domain::{Date, HotelTimes, RoomId, StayDates};
+use group::View;
+use jiff::tz::TimeZone;
+use protocol::{Principal, Timestamp};
+
+use crate::booking::lists::stay_index::{ANY_DATE, with_status};
+use crate::hotel::queries::hotel;
+use crate::rooms::segments;
+use crate::state::{RESERVATIONS, ROOMS};
+use crate::{access, clock, zone};
+
+/// The rooms of a stay's doors, with the nights in each.
+pub(super) fn periods(of: &Reservation, (stay, status): (&Stay, StayStatus)) -> Vec<(RoomId, Nights)> {
+    let has_doors = status == StayStatus::InHouse || (status == StayStatus::Expected && stay.is_room_locked);
+    if !has_doors || of.state != State::Confirmed {
+        return Vec::new();
+    }
+    let runs = stay.nights.chunk_by(|one, next| one.room == next.room);
+    runs.filter_map(|run| Some((run[0].room?, Nights { from: run[0].date, to: run.last()?.date }))).collect()
+}
+
+/// The clock of a hotel.
+pub(super) struct LocalTime {
+    pub times: HotelTimes,
+    pub zone: TimeZone,
+    pub now: Timestamp,
+}
+
+impl LocalTime {
+    pub fn today(&self) -> Date {
+        self.times.business_date(&self.zone, self.now)
+    }
+
+    /// A stay as it is now. Without `shows_room`, it names a room only if it has doors.
+    pub fn progress(
+        &self,
+        of: &Reservation,
+        (stay, status): (&Stay, StayStatus),
+        shows_room: bool,
+        find_room: impl Fn(RoomId) -> Option<Room>,
+    ) -> StayProgress {
+        let door = |(room, nights)| Some(self.door(of, stay, find_room(room)?, nights));
+        let doors: Vec<_> = periods(of, (stay, status)).into_iter().filter_map(door).collect();
+        let night = stay.night_around(self.today());
+        let room = night.room.filter(|_| shows_room || !doors.is_empty()).and_then(&find_room);
+        // Before arrival the room can still change, so it is not shown to the booking's owner.
+        let is_for_owner = shows_room || doors.is_empty();
+        StayProgress {
+            reservation: of.id,
+            version: of.version,
+            hotel: of.hotel,
+            owner: if is_for_owner { of.booker.owner.subject().into_owned() } else { String::new() },
+            stay: (stay, status).into(),
+            room_type: room.as_ref().map_or(night.room_type, |room| room.room_type),
+            room: room.map(|room| (room.id, room.number)),
+            doors,
+            is_test: of.origin.is_test(),
+        }
+    }
+
+    /// On the day of a move, guests have both doors from check-out time to check-in time, when no other guests have them.
+    fn door(&self, of: &Reservation, stay: &Stay, room: Room, nights: Nights) -> Door {
+        let check_in = |date| self.times.check_in.on(date, &self.zone);
+        let check_out = |date| self.times.check_out.on(date, &self.zone);
+        // What staff does on the day itself takes effect at once.
+        let or_earlier = |planned: Timestamp, event, date| {
+            let done = of.time_for(stay.number, event);
+            let done = done.filter(|at| self.times.business_date(&self.zone, *at) == date);
+            done.map_or(planned, |at| at.min(planned))
+        };
+        let (first, last) = (nights.from, nights.to.plus_days(1));
+        let opens_at = if first == stay.check_in() {
+            or_earlier(check_in(first), TimelineEvent::CheckedIn, first)
+        } else {
+            or_earlier(check_out(first), TimelineEvent::RoomAssigned, first)
+        };
+        let closes_at = if last == stay.check_out() {
+            check_out(last)
+        } else {
+            or_earlier(check_in(last), TimelineEvent::RoomAssigned, last)
+        };
+        Door { room: room.id, number: room.number, nights, opens_at, closes_at }
+    }
+}
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListDoorAccess,
+) -> Result<Vec<StayProgress>, Refusal> {
+    if !staff_may(caller, request.hotel, scope::RESERVATIONS_READ) {
+        access::require(caller, request.hotel, scope::STAYS_READ)?;
+    }
+    let hotel = hotel(view, request.hotel)?.hotel;
+    let now = clock::now_in(view, hotel.id);
+    let local = LocalTime { times: hotel.times, zone: zone::named(&hotel.time_zone), now };
+    let in_house = with_status(view, hotel.id, StayStatus::InHouse, ANY_DATE);
+    let mut ids: Vec<_> = in_house.into_iter().map(|((.., id, stay), _)| (id, stay)).collect();
+    // The door of last night is open until check-out time.
+    let (from, until) = (local.today().plus_days(-1), Date(i32::MAX - StayDates::NIGHTS_MAX));
+    for room_type in &hotel.room_types {
+        let mut rows = segments::in_view(view, room_type.id, from, until);
+        rows.retain(|(_, segment)| segment.status == StayStatus::Expected && segment.is_locked);
+        ids.extend(rows.into_iter().map(|((.., id, stay), _)| (id, stay)));
+    }
+    let mut by_reservation = BTreeMap::<_, BTreeSet<u16>>::new();
+    for (id, stay) in ids {
+        by_reservation.entry(id).or_default().insert(stay);
+    }
+    let mut stays = Vec::new();
+    for (id, numbers) in by_reservation {
+        let Some(found) = view.get(&RESERVATIONS, &id) else { continue };
+        let listed = found.all_stays().filter(|(stay, _)| numbers.contains(&stay.number));
+        let find_room = |room| view.get(&ROOMS, &(hotel.id, room));
+        stays.extend(listed.map(|stay| local.progress(&found, stay, true, find_room)));
+    }
+    Ok(stays)
+}
