@@ -1,8 +1,6 @@
 //! The REST API: templates and documents.
 
-use std::collections::BTreeMap;
-
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::pdf::{
     CheckTemplate, DeleteTemplate, GetTemplate, ListTemplates, Pdf, PutTemplate, Refusal, RenderDocument,
     Summary,
@@ -11,8 +9,8 @@ use edge::{
     ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, SignedIn, WithETag,
     problem_types,
 };
+use input::{Input, Map, Secret, Text, Value};
 use poem_openapi::param::{Header, Path, Query};
-use poem_openapi::types::Any;
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 
@@ -55,23 +53,23 @@ pub struct Template {
 }
 
 /// A template to store.
-#[derive(Debug, Clone, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 pub struct TemplateCreate {
     /// Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
-    #[oai(validator(min_length = 1, max_length = 65536))]
+    ///
+    /// White space matters in Markdown, and only a `Secret` keeps all of it.
+    #[input(Secret<1, 65_536>)]
     source: String,
 }
 
 /// A document to render.
-#[derive(Debug, Clone, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 pub struct DocumentCreate {
     /// The template's name.
-    #[oai(validator(min_length = 1, max_length = 64))]
+    #[input(Text<1, 64>)]
     template: String,
     /// The data of the template; at most 256 KiB. Amounts are `{"amount": minor units, "currency": "EUR"}`.
-    data: BTreeMap<String, Any<serde_json::Value>>,
+    data: Map<String, Value>,
 }
 
 /// The API of `pdf`.
@@ -144,7 +142,7 @@ impl Api {
         /// The template's name: lower-case letters, digits, `-` and `_`
         #[oai(validator(max_length = 64))]
         name: Path<String>,
-        template: Json<TemplateCreate>,
+        template: Body<TemplateCreate>,
     ) -> Result<WithETag<Template>, ApiError> {
         let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let source = template.0.source;
@@ -180,12 +178,11 @@ impl Api {
     async fn document(
         &self,
         #[oai(scope = "scope::DOCUMENTS")] caller: SignedIn,
-        document: Json<DocumentCreate>,
+        document: Body<DocumentCreate>,
     ) -> Result<edge::Pdf, ApiError> {
         let DocumentCreate { template, data } = document.0;
-        let data: serde_json::Map<_, _> = data.into_iter().map(|(name, value)| (name, value.0)).collect();
         let name = format!("{template}.pdf");
-        let data_json = serde_json::Value::Object(data).to_string();
+        let data_json = Value::Object(data).to_string();
         let rendered =
             self.client.call(&caller.0.call(), RenderDocument { template, data_json, issued: None }).await;
         let bytes = rendered.map_err(|failure| edge::api_error(failure, document_problem))?;

@@ -29,17 +29,17 @@ fn hotels() -> group::testing::Bench<search::Search> {
 
 fn expected(hotel: &FoundHotel) -> Value {
     let money = |amount: i64| json!({ "amount": amount, "currency": hotel.currency.code() });
-    let mut item = json!({ "name": &*hotel.name, "from": money(hotel.from) });
+    let mut item = json!({ "name": &*hotel.name, "from_price": money(hotel.from) });
     if let Some(offer) = &hotel.offer {
         item["total"] = money(offer.total);
-        item["offer"] = json!({
+        item["cheapest_offer"] = json!({
             "room_type_name": &*offer.room_type_name,
             "rate_plan_name": &*offer.rate_plan_name,
             "nightly_total": money(offer.nightly),
             "rooms_left": offer.rooms_left,
         });
         if let Some(until) = offer.free_cancellation_until {
-            item["offer"]["free_cancellation_until"] = json!(edge::Instant(until).to_string());
+            item["cheapest_offer"]["free_cancellation_until"] = json!(edge::Instant(until).to_string());
         }
     }
     item
@@ -86,10 +86,10 @@ fn a_page_has_the_documented_schema_and_the_values_that_are_found() {
             let offer = hotel.offer.as_ref();
             assert_eq!(item.get("total").is_some(), offer.is_some());
             let until = offer.and_then(|offer| offer.free_cancellation_until);
-            assert_eq!(item["offer"].get("free_cancellation_until").is_some(), until.is_some());
+            assert_eq!(item["cheapest_offer"].get("free_cancellation_until").is_some(), until.is_some());
         }
-        assert_eq!(body["city"]["full_name"], json!(&*found.city.full_name));
-        assert_eq!(body["city"]["hotel_count"], json!(found.city.hotels));
+        assert_eq!(body["searched_city"]["full_name"], json!(&*found.city.full_name));
+        assert_eq!(body["searched_city"]["hotel_count"], json!(found.city.hotels));
         assert_eq!(body["as_of"], json!(edge::Instant(found.as_of).to_string()));
         assert_eq!(page.next, found.next);
         assert!(page.json[page.cursor_at as usize..].starts_with("null,"));

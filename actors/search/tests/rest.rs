@@ -52,13 +52,16 @@ async fn hotels_are_listed_page_by_page_with_their_totals() {
     assert_eq!(status, 200, "{page}");
     let item = &page["items"][0];
     assert_eq!(item["total"], json!({ "amount": 30_000, "currency": "EUR" }));
-    assert_eq!(item["from"], json!({ "amount": 10_000, "currency": "EUR" }));
+    assert_eq!(item["from_price"], json!({ "amount": 10_000, "currency": "EUR" }));
     assert_eq!((&item["city"], &item["stars"], &item["rating"]), (&json!("Munich"), &json!(3), &json!(8.0)));
     assert_eq!(item["distance_km"], json!(0.06));
-    assert_eq!(item["offer"]["rate_plan_name"], json!("Flexible"));
-    assert_eq!(item["offer"]["free_cancellation_until"], json!("2026-12-23T14:00:00Z"));
+    assert_eq!(item["cheapest_offer"]["rate_plan_name"], json!("Flexible"));
+    assert_eq!(item["cheapest_offer"]["free_cancellation_until"], json!("2026-12-23T14:00:00Z"));
     assert!(item["id"].as_str().is_some_and(|id| id.starts_with("htl_")));
-    assert_eq!((&page["city"]["name"], &page["city"]["hotel_count"]), (&json!("Munich"), &json!(12)));
+    assert_eq!(
+        (&page["searched_city"]["name"], &page["searched_city"]["hotel_count"]),
+        (&json!("Munich"), &json!(12))
+    );
     assert!(page["as_of"].as_str().is_some_and(|instant| instant.ends_with('Z')), "{}", page["as_of"]);
     let mut names: Vec<Value> = Vec::new();
     let mut path = first.to_owned();
@@ -87,7 +90,7 @@ async fn cities_and_single_hotels_are_found() {
     assert_eq!(munich["country"], json!("DE"));
     let (_, list) = get(&api, "/v1/search/hotels?city=cty_2867714&limit=1").await;
     let item = &list["items"][0];
-    assert!(item.get("total").is_none() && item["from"]["amount"].is_i64(), "{item}");
+    assert!(item.get("total").is_none() && item["from_price"]["amount"].is_i64(), "{item}");
     let (status, hotel) = get(&api, &format!("/v1/search/hotels/{}", item["id"].as_str().unwrap())).await;
     assert_eq!((status, &hotel["name"], &hotel["city"]), (200, &item["name"], &json!("Munich")), "{hotel}");
     assert_eq!(hotel["room_types"][0]["rate_plans"][0]["cancellation"]["free_until_hours"], json!(24));
@@ -109,7 +112,7 @@ async fn a_city_is_told_by_which_name_it_matched_and_a_misspelled_name_selects_n
     let likely = json!({ "id": "cty_2867714", "full_name": "Munich, Germany" });
     assert_eq!(problem["candidates"][0], likely, "{problem}");
     let (status, found) = get(&api, "/v1/search/hotels?city=cty_2867714").await;
-    assert_eq!((status, &found["city"]["name"]), (200, &json!("Munich")));
+    assert_eq!((status, &found["searched_city"]["name"]), (200, &json!("Munich")));
 }
 
 #[tokio::test]
@@ -122,13 +125,13 @@ async fn hotels_are_found_by_name_by_region_around_a_point_and_near_a_city_witho
     let region = &found["items"][0];
     assert_eq!((&region["kind"], &region["hotel_count"]), (&json!("region"), &json!(12)), "{found}");
     let (_, list) = get(&api, &format!("/v1/search/hotels?city={}", region["id"].as_str().unwrap())).await;
-    assert_eq!((&list["region"], list.get("city")), (region, None));
+    assert_eq!((&list["searched_region"], list.get("searched_city")), (region, None));
     assert_eq!(list["items"].as_array().unwrap().len(), 12);
 
     let (_, list) = get(&api, "/v1/search/hotels?near=48.227,11.575&radius_km=10.5&count=true").await;
     assert_eq!((&list["count"], &list["items"][0]["distance_km"]), (&json!(12), &json!(10.01)), "{list}");
     let (_, list) = get(&api, "/v1/search/hotels?city=Augsburg&limit=2").await;
-    assert_eq!((&list["items"], &list["city"]["name"]), (&json!([]), &json!("Augsburg")));
+    assert_eq!((&list["items"], &list["searched_city"]["name"]), (&json!([]), &json!("Augsburg")));
     assert_eq!(list["nearby"][1]["city"], "Munich");
     assert_eq!(list["nearby"][1]["distance_km"].as_f64().map(f64::round), Some(56.0));
 }

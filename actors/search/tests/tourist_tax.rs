@@ -72,7 +72,8 @@ fn what_is_due_at_the_hotel_is_listed_beside_the_total() {
     assert_eq!((due(&made), due(&other)), (vec![1_200], vec![]));
     let page = ask(&bench, ListHotels { search: with_children(3, &[9]), count: false }).unwrap();
     let page: Value = serde_json::from_str(&page.json).unwrap();
-    let offers = page["items"].as_array().unwrap().iter().map(|item| &item["offer"]["taxes_at_hotel"]);
+    let offers =
+        page["items"].as_array().unwrap().iter().map(|item| &item["cheapest_offer"]["taxes_at_hotel"]);
     let expected = [json!([{"name": "\"Kurtaxe\"", "amount": 1_200}])];
     assert_eq!(
         offers.filter(|taxes| !taxes.is_null()).collect::<Vec<_>>(),

@@ -20,7 +20,6 @@ use edge::{
 };
 use group::{Client, Credentials, Failure};
 use input::Faults;
-use language::Locale;
 use personal_data::PersonalData;
 use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
@@ -30,7 +29,7 @@ use use_cases::accounts::{AccountError, Accounts, call_anonymously};
 use visitor::attempts::AttemptLimits;
 
 use self::bodies::{
-    EmailUpdate, EmailVerify, PasswordResetConfirm, PasswordResetCreate, PasswordUpdate, Registration, User,
+    EmailChange, EmailVerify, PasswordChange, PasswordResetConfirm, PasswordResetCreate, Registration, User,
     UserClose, UserCreate, UserUpdate,
 };
 
@@ -125,10 +124,9 @@ fn failed(failure: Failure<Refusal>) -> ApiError {
     edge::api_error(failure, problem)
 }
 
-/// `password` points to the current password in the request.
-fn account_failed(error: AccountError, password: &str) -> ApiError {
+fn account_failed(error: AccountError) -> ApiError {
     match error {
-        AccountError::WrongPassword => Problem::new(&WRONG_PASSWORD).field(password, "is wrong").into(),
+        AccountError::WrongPassword => Problem::new(&WRONG_PASSWORD).field("/password", "is wrong").into(),
         AccountError::FactorRequired => {
             ApiError::forbidden("This account has a second factor: change its address on the account page.")
         }
@@ -157,7 +155,7 @@ impl Api {
         let UserCreate { account, language } = user.0;
         let email = account.email.clone();
         let accounts = self.accounts(request, &caller).await?;
-        accounts.register(account, language).await.map_err(|error| account_failed(error, ""))?;
+        accounts.register(account, language).await.map_err(account_failed)?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(CreatedUnversioned { location: "/v1/users/me".to_owned(), value: registration })
     }
@@ -169,7 +167,7 @@ impl Api {
     async fn verify_email(
         &self,
         caller: edge::Caller,
-        link_token: Json<EmailVerify>,
+        link_token: Body<EmailVerify>,
     ) -> Result<NoContent, ApiError> {
         let request = VerifyEmail { link: link(&self.link_signatures, &link_token.0.token)? };
         call_anonymously(&self.client, &caller.call(), request).await.map_err(failed)?;
@@ -188,7 +186,7 @@ impl Api {
     ) -> Result<NoContent, ApiError> {
         let email = reset.0.email;
         let accounts = self.accounts(request, &caller).await?;
-        accounts.request_reset(email).await.map_err(|error| account_failed(error, ""))?;
+        accounts.request_reset(email).await.map_err(account_failed)?;
         Ok(NoContent)
     }
 
@@ -205,7 +203,7 @@ impl Api {
         let PasswordResetConfirm { token, password } = reset.0;
         let link = link(&self.link_signatures, &token)?;
         let accounts = self.accounts(request, &caller).await?;
-        accounts.reset_password(link, password).await.map_err(|error| account_failed(error, ""))?;
+        accounts.reset_password(link, password).await.map_err(account_failed)?;
         Ok(NoContent)
     }
 
@@ -217,60 +215,70 @@ impl Api {
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<WithETag<User>, ApiError> {
-        let call = caller.call();
-        let account = self.account(&call).await?;
+        let account = self.account(&caller.call(), None).await?;
         Ok(WithETag::new(account.version, account.into()))
     }
 
     /// Change your account
     ///
-    /// A new password and a new address need the current password. They end all sessions of the account: a new password at
-    /// once, a new address when the link in the mail to it is opened. Until then, the account keeps its address.
+    /// Its name or its language. `changeEmail` and `changePassword` change the rest.
     #[oai(path = "/users/me", method = "patch", operation_id = "updateMe")]
     async fn update(
         &self,
-        request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         change: Unchecked<Update<UserUpdate>, true>,
     ) -> Result<WithETag<User>, ApiError> {
-        let mut expected_version = edge::expected_version(if_match.0.as_ref())?;
-        let UserUpdate { name, password, email, language } = api_types::changes(&change)?;
-        let name = change.sent("name", name);
-        let language = change.sent("language", language);
-        let password = change.sent("password", password);
-        let email = change.sent("email", email);
-        let call = caller.call();
-        let mut account = self.account(&call).await?;
-        if expected_version.is_some_and(|expected| expected != account.version) {
-            return Err(problem(Refusal::Stale(account.version)).into());
-        }
+        let UserUpdate { name, language } = api_types::changes(&change)?;
+        let (name, language) = (change.sent("name", name), change.sent("language", language));
+        let (call, expected_version) = (caller.call(), edge::expected_version(if_match.0.as_ref())?);
+        let account = if name.is_some() || language.is_some() {
+            let request = UpdateProfile { name, expected_version, language };
+            self.client.call(&call, request).await.map_err(failed)?
+        } else {
+            self.account(&call, expected_version).await?
+        };
+        Ok(WithETag::new(account.version, account.into()))
+    }
+
+    /// Change your email address
+    ///
+    /// A link is mailed to the new address, which is the `pending_email` until the link is opened. That ends all sessions of the account.
+    #[oai(path = "/users/me/email", method = "put", operation_id = "changeEmail")]
+    async fn change_email(
+        &self,
+        request: &Request,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        change: Body<EmailChange>,
+    ) -> Result<WithETag<User>, ApiError> {
+        let EmailChange { email, password } = change.0;
+        let expected_version = edge::expected_version(if_match.0.as_ref())?;
+        let account = self.account(&caller.call(), expected_version).await?;
+        let accounts = self.accounts(request, &caller).await?;
+        let changed = accounts.change_email(&account, password, email, expected_version).await;
+        changed.map(|account| WithETag::new(account.version, account.into())).map_err(account_failed)
+    }
+
+    /// Change your password
+    ///
+    /// This ends all sessions of the account.
+    #[oai(path = "/users/me/password", method = "put", operation_id = "changePassword")]
+    async fn change_password(
+        &self,
+        request: &Request,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        change: Body<PasswordChange>,
+    ) -> Result<WithETag<User>, ApiError> {
+        let PasswordChange { password, new_password } = change.0;
+        let account = self.account(&caller.call(), edge::expected_version(if_match.0.as_ref())?).await?;
         let mut faults = Faults::default();
-        if let Some(PasswordUpdate { new, .. }) = &password {
-            NewPassword::check_for(&account.email, "password/new", new, &mut faults);
-        }
+        NewPassword::check_for(&account.email, "new_password", &new_password, &mut faults);
         faults.or(()).map_err(invalid)?;
         let accounts = self.accounts(request, &caller).await?;
-        if let Some(EmailUpdate { password, new }) = email {
-            let changed = accounts.change_email(&account, password, new, expected_version).await;
-            account = changed.map_err(|error| match error {
-                AccountError::Refused(refusal @ Refusal::Invalid(_)) => {
-                    ApiError::invalid("/email/new", wording::Worded::words(&refusal, Locale::DEFAULT))
-                }
-                error => account_failed(error, "/email/password"),
-            })?;
-            expected_version = expected_version.map(|_| account.version);
-        }
-        if let Some(PasswordUpdate { current, new }) = password {
-            let changed = accounts.change_password(&account, current, new).await;
-            account = changed.map_err(|error| account_failed(error, "/password/current"))?;
-            expected_version = expected_version.map(|_| account.version);
-        }
-        if name.is_some() || language.is_some() {
-            let request = UpdateProfile { name, expected_version, language };
-            account = self.client.call(&call, request).await.map_err(failed)?;
-        }
-        Ok(WithETag::new(account.version, account.into()))
+        let changed = accounts.change_password(&account, password, new_password).await;
+        changed.map(|account| WithETag::new(account.version, account.into())).map_err(account_failed)
     }
 
     /// Close your account
@@ -284,16 +292,12 @@ impl Api {
         request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        closure: Json<UserClose>,
+        closure: Body<UserClose>,
     ) -> Result<NoContent, ApiError> {
         let expected_version = edge::expected_version(if_match.0.as_ref())?;
-        let account = self.account(&caller.call()).await?;
-        let closed = self
-            .accounts(request, &caller)
-            .await?
-            .close(&account, closure.0.password, expected_version)
-            .await;
-        closed.map_err(|error| account_failed(error, "/password"))?;
+        let account = self.account(&caller.call(), expected_version).await?;
+        let accounts = self.accounts(request, &caller).await?;
+        accounts.close(&account, closure.0.password, expected_version).await.map_err(account_failed)?;
         Ok(NoContent)
     }
 
@@ -334,8 +338,13 @@ impl Api {
 }
 
 impl Api {
-    async fn account(&self, call: &group::Call) -> Result<Account, ApiError> {
-        self.client.call(call, GetOwnAccount).await.map_err(failed)
+    /// The caller's account, unless it has another version than the expected one.
+    async fn account(&self, call: &group::Call, expected_version: Option<u64>) -> Result<Account, ApiError> {
+        let account = self.client.call(call, GetOwnAccount).await.map_err(failed)?;
+        if expected_version.is_some_and(|expected| expected != account.version) {
+            return Err(problem(Refusal::Stale(account.version)).into());
+        }
+        Ok(account)
     }
 
     /// The use cases, as `svc:users`. A token does not show whether its user has presented a second factor.
@@ -393,7 +402,7 @@ mod tests {
         let account = services.client().call(&call, GetOwnAccount).await.unwrap();
         let change = async |accounts: &Accounts, current: &str| {
             let changed = accounts.change_password(&account, current.to_owned(), right.to_owned()).await;
-            changed.err().map(|error| account_failed(error, "/password").problem().status().as_u16())
+            changed.err().map(|error| account_failed(error).problem().status().as_u16())
         };
         assert_eq!(change(&here, right).await, None);
         for guess in 0..5 {

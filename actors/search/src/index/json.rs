@@ -29,11 +29,11 @@ pub(super) fn hotel(profile: &Hotel, place: &Location, distance_metres: u32) -> 
         amenities: profile.amenities.clone(),
         photos: profile.photos.clone(),
         demo: profile.demo,
-        from: api_types::Money::new(0, profile.currency),
+        from_price: api_types::Money::new(0, profile.currency),
         total: None,
-        offer: None,
+        cheapest_offer: None,
     };
-    up_to(r#""from":"#, &item)
+    up_to(r#""from_price":"#, &item)
 }
 
 /// The text of a hotel in another town.

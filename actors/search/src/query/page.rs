@@ -69,13 +69,13 @@ impl Page<'_> {
         json.text(instants.text(self.as_of));
         json.text("\"");
         if let Some((text, hotels)) = &self.city {
-            json.text(",\"city\":");
+            json.text(",\"searched_city\":");
             json.text(text);
             json.number(*hotels);
             json.text("}");
         }
         if let Some(region) = &self.region {
-            json.text(",\"region\":");
+            json.text(",\"searched_region\":");
             json.text(&serde_json::to_string(region).expect("names and numbers serialise"));
         }
         if !self.nearby.is_empty() {
@@ -127,7 +127,7 @@ impl Json {
         if let Some(offer) = &hotel.offer {
             self.text(",\"total\":");
             self.money(offer.total, hotel.currency);
-            self.text(",\"offer\":");
+            self.text(",\"cheapest_offer\":");
             self.text(offer.text);
             self.number(nights);
             self.text(",\"nightly_total\":");

@@ -72,7 +72,7 @@ pub struct HotelProfile {
     /// The colour of its pages, mails and documents.
     pub colour: Option<String>,
     /// The path of its logo on this server.
-    pub logo: Option<String>,
+    pub logo_path: Option<String>,
     /// Whether the hotel can be booked.
     pub active: bool,
     /// Whether this is a fictional hotel for demonstrations.
@@ -151,7 +151,7 @@ impl From<HotelDetails> for HotelProfile {
             language: profile.language,
             translations: profile.translations.into_iter().map(Into::into).collect(),
             colour: profile.colour.map(|colour| colour.to_string()),
-            logo: details.logo.map(|logo| logo.path(logo.width())),
+            logo_path: details.logo.map(|logo| logo.path(logo.width())),
             active: profile.active,
             demo: profile.demo,
         }

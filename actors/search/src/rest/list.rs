@@ -21,9 +21,9 @@ pub struct HotelList {
     /// The time of the newest change of availability, prices or hotels that this list includes.
     pub as_of: edge::Instant,
     /// The city that was searched. Omitted for a region and for `near`.
-    pub city: Option<City>,
+    pub searched_city: Option<City>,
     /// The region that was searched, if `city` named one.
-    pub region: Option<Destination>,
+    pub searched_region: Option<Destination>,
     /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
     pub nearby: Option<Vec<HotelItem>>,
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
@@ -70,13 +70,13 @@ pub struct HotelItem {
     /// Whether this is a fictional hotel for demonstrations.
     pub demo: bool,
     /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
-    pub from: api_types::Money,
+    pub from_price: api_types::Money,
     /// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub total: Option<api_types::Money>,
     /// The cheapest offer. Omitted if the request has no dates.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub offer: Option<CheapestOffer>,
+    pub cheapest_offer: Option<CheapestOffer>,
 }
 
 /// The cheapest offer of a hotel.

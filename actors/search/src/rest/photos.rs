@@ -1,18 +1,19 @@
 //! Operations on the photos of hotels, for their staff.
 
-use api_types::{Bounded, expected_version, scope};
+use api_types::{Creation, Update, expected_version, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
-    CheckUpload, ListPhotos, PHOTO_TEXT_CHARS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, Search,
+    AltText, CheckUpload, ListPhotos, Photo, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, Search,
     UpdatePhoto,
 };
-use domain::HotelId;
+use data_encoding::BASE64;
+use domain::{HotelId, RoomTypeId};
 use edge::{
-    ApiError, Created, IfMatch, Json, MergePatch, NoContent, OptionalLimit, Page, Paging, SignedIn, Unread,
+    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, Unread,
     WithETag,
 };
+use input::{Code, Faults, Input, Shape, Value};
 use poem_openapi::param::{Header, Path, Query};
-use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
 use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
@@ -53,34 +54,58 @@ pub(super) struct HotelPhoto {
 }
 
 /// A photo to add.
-#[derive(Debug, Clone, Object)]
-pub(super) struct HotelPhotoCreate {
+#[derive(Input)]
+#[input(check = Self::check_subject)]
+struct HotelPhotoCreate {
     /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
     /// megapixels, and other files 50.
-    #[oai(validator(min_length = 4, max_length = 34952536))]
-    pub image: String,
+    #[input(Base64File)]
+    image: Vec<u8>,
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-    #[oai(default)]
-    pub alt_text: Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>,
+    #[input(AltText, default)]
+    alt_text: String,
     /// The room type that it shows. Without it, it shows the hotel as a whole.
-    #[oai(validator(max_length = 30))]
-    pub room_type_id: Option<String>,
+    room_type_id: Option<RoomTypeId>,
     /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
-    #[oai(default)]
-    pub logo: bool,
+    #[input(default)]
+    logo: bool,
 }
 
-/// Changes to a photo. Absent fields are unchanged.
-#[derive(Debug, Clone, Object)]
-pub(super) struct HotelPhotoUpdate {
+impl HotelPhotoCreate {
+    fn check_subject(&self, faults: &mut Faults) {
+        faults.forbid_with(("room_type_id", self.room_type_id.is_some()), ("logo", self.logo));
+    }
+}
+
+#[derive(Input)]
+#[input(name = "HotelPhoto")]
+struct PhotoChange {
     /// A description of the photo, for guests who cannot see it.
-    pub alt_text: Option<Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>>,
+    #[input(AltText)]
+    alt_text: String,
     /// The place among the photos of the hotel, from 1. Lists show the first photo.
-    #[oai(validator(minimum(value = "1"), maximum(value = "61")))]
-    pub position: Option<u8>,
+    #[input(PhotoPosition)]
+    position: u8,
     /// The room type that it shows; null for the hotel as a whole.
-    #[oai(nullable, validator(max_length = 30))]
-    pub room_type_id: MaybeUndefined<String>,
+    room_type_id: Option<RoomTypeId>,
+}
+
+struct Base64File;
+
+impl Input<Vec<u8>> for Base64File {
+    fn shape() -> Shape {
+        Shape::line(4, FILE_BYTES_MAX.div_ceil(3) * 4)
+    }
+    fn read(value: &Value, faults: &mut Faults) -> Vec<u8> {
+        let decode = |text: &str| BASE64.decode(text.as_bytes()).ok().filter(|file| !file.is_empty());
+        input::parsed(value, faults, Code::new("not-base64"), decode).unwrap_or_default()
+    }
+    fn write(file: &Vec<u8>) -> Value {
+        BASE64.encode(file).into()
+    }
+    fn blank() -> Vec<u8> {
+        Vec::new()
+    }
 }
 
 impl From<Photo> for HotelPhoto {
@@ -121,12 +146,8 @@ impl PhotosApi {
 }
 
 /// The subject of a photo with this `room_type_id`.
-fn subject(room_type_id: Option<String>) -> Result<PhotoSubject, ApiError> {
-    let id = room_type_id
-        .map(|id| id.parse())
-        .transpose()
-        .map_err(|_| ApiError::invalid("/room_type_id", "must be the id of a room type"))?;
-    Ok(id.map_or(PhotoSubject::Hotel, PhotoSubject::RoomType))
+fn subject(room_type_id: Option<RoomTypeId>) -> PhotoSubject {
+    room_type_id.map_or(PhotoSubject::Hotel, PhotoSubject::RoomType)
 }
 
 /// One of the photos, as it is stored now.
@@ -165,19 +186,14 @@ impl PhotosApi {
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        new: Unread<HotelPhotoCreate>,
+        new: Unread<Creation<HotelPhotoCreate>>,
     ) -> Result<Created<HotelPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
-        let HotelPhotoCreate { image, alt_text: Bounded(alt_text), room_type_id, logo } = new.read().await?;
-        if logo && room_type_id.is_some() {
-            return Err(ApiError::unprocessable("/room_type_id", "must be absent for a logo"));
-        }
-        let subject = if logo { PhotoSubject::Logo } else { subject(room_type_id)? };
-        let file = data_encoding::BASE64
-            .decode(image.as_bytes())
-            .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
+        let HotelPhotoCreate { image: file, alt_text, room_type_id, logo } =
+            api_types::read_body(new).await?;
+        let subject = if logo { PhotoSubject::Logo } else { subject(room_type_id) };
         let call = caller.call();
         let added = photos::add(&self.client, &call, Upload { hotel, file, alt_text, subject }).await;
         let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
@@ -218,14 +234,14 @@ impl PhotosApi {
         hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
-        change: MergePatch<HotelPhotoUpdate>,
+        change: Unchecked<Update<PhotoChange>, true>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let HotelPhotoUpdate { alt_text, position, room_type_id } = change.0;
-        let subject = (!room_type_id.is_undefined()).then(|| subject(room_type_id.take())).transpose()?;
-        let alt_text = alt_text.map(|text| text.0);
+        let PhotoChange { alt_text, position, room_type_id } = api_types::changes(&change)?;
+        let (alt_text, position) = (change.sent("alt_text", alt_text), change.sent("position", position));
+        let subject = change.sent("room_type_id", subject(room_type_id));
         let request = UpdatePhoto { hotel, photo, alt_text, position, expect, subject };
         let changed = found(self.call(&caller.call(), request).await?, photo)?;
         Ok(WithETag::new(changed.version.into(), changed.into()))

@@ -2,15 +2,16 @@
 //! which guests write them.
 
 use api_types::Review;
-use api_types::{Bounded, scope};
+use api_types::{Body, scope};
 use contracts::search::{
-    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, ReviewPage,
+    AnswerReview, AnswerText, ListPendingReviews, ListReviews, ModerateReview, RejectionReason, ReviewPage,
     ReviewPosition,
 };
 use domain::{HotelId, ReviewId};
 use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SignedIn};
+use input::Input;
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
-use poem_openapi::{Object, OpenApi};
 use serde::Serialize;
 
 use super::{Shared, Tag};
@@ -18,19 +19,19 @@ use super::{Shared, Tag};
 pub(super) struct Api(pub Shared);
 
 /// Why a review is not published.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReviewReject {
     /// The reason, which the guest can read.
-    reason: Bounded<String, 1, REVIEW_ANSWER_CHARS_MAX>,
+    #[input(RejectionReason)]
+    reason: String,
 }
 
 /// A hotel's answer to a review.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReviewAnswerUpdate {
     /// The text.
-    text: Bounded<String, 1, REVIEW_ANSWER_CHARS_MAX>,
+    #[input(AnswerText)]
+    text: String,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reviews")]
@@ -96,10 +97,10 @@ impl Api {
         #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
-        body: Json<ReviewReject>,
+        body: Body<ReviewReject>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        let request = ModerateReview { review, rejected_because: Some(body.0.reason.0.trim().to_owned()) };
+        let request = ModerateReview { review, rejected_because: Some(body.0.reason) };
         Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
 
@@ -112,10 +113,10 @@ impl Api {
         #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
-        body: Json<ReviewAnswerUpdate>,
+        body: Body<ReviewAnswerUpdate>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        let request = AnswerReview { review, text: Some(body.0.text.0.trim().to_owned()) };
+        let request = AnswerReview { review, text: Some(body.0.text) };
         Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
 

@@ -9,7 +9,7 @@ mod security_log;
 mod staff;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
-pub use entered::{AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName};
+pub use entered::{AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName, check_hotel_ids};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };
@@ -42,7 +42,7 @@ pub const PASSWORD_CHARS_MIN: usize = 10;
 /// The longest password, in characters.
 pub const PASSWORD_CHARS_MAX: usize = 128;
 /// The longest email address, in bytes (RFC 5321 §4.5.3.1.3).
-pub const EMAIL_BYTES_MAX: usize = 254;
+pub const EMAIL_BYTES_MAX: usize = domain::email::BYTES_MAX;
 pub use crate::NAME_CHARS_MAX;
 
 /// The part of a link's token that can be in a log: user, expiry and a hash of the tag.

@@ -50,6 +50,7 @@ impl std::fmt::Display for Obstacle {
 #[oai(rename = "PrivacyErasure")]
 pub struct Erased {
     /// Whether an account was closed
+    #[oai(rename = "account_closed")]
     pub account: bool,
     /// The number of reservations that were anonymised
     #[oai(rename = "reservation_count")]

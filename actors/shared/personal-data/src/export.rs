@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_types::channel_message::ChannelMessage;
-use api_types::details::InvoiceAddress;
-use api_types::{Guest, Money, Review, date};
+use api_types::{Money, ReservationGuest, Review, date};
 use contracts::payments::{GuestPayment, RefundReason};
 use contracts::reservations::{
     BookingNumber, ContactDetails, GuestRecord, GuestReservation, RecordPart, Registration, Stay,
@@ -25,7 +24,7 @@ use crate::{PersonalData, Records, Result};
 #[oai(rename = "PrivacyExport", skip_serializing_if_is_none)]
 pub struct Export {
     /// The account with this address. Absent for the managers of hotels
-    account: Option<ExportedAccount>,
+    user: Option<ExportedAccount>,
     /// The hotels to whose staff the address is invited
     invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
@@ -94,7 +93,7 @@ struct ExportedGuest {
     /// The name, and the ways to reach the guest
     contact_details: api_types::Schema<ContactDetails>,
     /// Notes of the hotel's staff
-    notes: Vec<String>,
+    note_texts: Vec<String>,
     /// Other names, addresses and phone numbers with which the guest has booked
     other_texts: Vec<String>,
     /// When it was made
@@ -150,7 +149,7 @@ struct ExportedReservation {
     /// The price of the stay
     total: Money,
     /// The guest
-    guest: Guest,
+    guest: ReservationGuest,
     /// The guest's earlier addresses
     former_emails: Vec<String>,
     /// The country of residence
@@ -160,17 +159,17 @@ struct ExportedReservation {
     /// The planned time of arrival
     arrival_time: Option<String>,
     /// The buyer on receipts
-    invoice_address: Option<InvoiceAddress>,
+    invoice_address: Option<api_types::Schema<contracts::reservations::InvoiceAddress>>,
     /// The guest's entries in the guest register, without companions. A user's own export has the numbers of documents masked
     registrations: Vec<api_types::Schema<Registration>>,
     /// The numbers of its invoices
     invoice_numbers: Vec<String>,
     /// The buyers on its invoices
-    invoice_buyers: Vec<api_types::Buyer>,
+    invoice_buyers: Vec<api_types::Schema<contracts::reservations::Buyer>>,
     /// The booker's own reference
     reference: Option<String>,
     /// Notes of the hotel's staff
-    notes: Vec<String>,
+    note_texts: Vec<String>,
     /// All its other personal texts, such as the descriptions of charges
     other_texts: Vec<String>,
     /// When it was made
@@ -207,22 +206,24 @@ struct ExportedPayment {
     name: String,
     /// The guest's address at the time
     email: Option<String>,
-    /// The amount
-    amount: Option<Money>,
+    /// In minor units
+    amount: Option<i64>,
+    /// The currency of the amount and the refunds
+    currency: Option<String>,
     /// How it was paid
-    method: api_types::PaymentMethodCode,
+    payment_method: api_types::PaymentMethodCode,
     /// The masked card, or the method at the hotel
-    method_name: Option<String>,
+    payment_method_name: Option<String>,
     /// The invoice that it was recorded for
     invoice_id: Option<String>,
     /// The bank's id of a payment by card
     bank_reference: Option<String>,
     /// Present if the payment has succeeded
     receipt_number: Option<String>,
-    /// The amounts of its refunds
-    refunds: Vec<Money>,
+    /// The amounts of its refunds, in minor units
+    refund_amounts: Vec<i64>,
     /// The words of staff about its refunds
-    notes: Vec<String>,
+    note_texts: Vec<String>,
     /// When it was started
     created_at: Instant,
 }
@@ -276,7 +277,7 @@ impl PersonalData {
                 || others.iter().any(|found| found.reservation.id == one.payment.reservation)
         });
         Ok(Export {
-            account: account.map(|account| ExportedAccount {
+            user: account.map(|account| ExportedAccount {
                 id: account.id.to_string(),
                 email: account.email,
                 pending_email: account.pending_email,
@@ -335,7 +336,7 @@ fn guest(mut record: GuestRecord) -> ExportedGuest {
         id: record.id.to_string(),
         hotel_id: record.hotel.to_string(),
         contact_details: record.details.into(),
-        notes: record.notes.into_iter().map(|note| note.text).collect(),
+        note_texts: record.notes.into_iter().map(|note| note.text).collect(),
         other_texts: Vec::new(),
         created_at: record.created_at.into(),
     };
@@ -391,7 +392,7 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
         cancelled_stays: reservation.cancelled_stays.iter().map(stay).collect(),
         saved_card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
         total: money(whole.total()),
-        guest: Guest { language, ..reservation.booker.guest.into() },
+        guest: ReservationGuest { language, ..reservation.booker.guest.into() },
         former_emails: reservation.booker.former_emails.into_iter().flatten().collect(),
         country: reservation.booker.details.country,
         requests: reservation.booker.requests,
@@ -404,7 +405,7 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
             .filter_map(|invoice| invoice.buyer().cloned().map(Into::into))
             .collect(),
         reference: reservation.booker.reference,
-        notes: reservation.correspondence.notes.into_iter().map(|note| note.text).collect(),
+        note_texts: reservation.correspondence.notes.into_iter().map(|note| note.text).collect(),
         other_texts: Vec::new(),
         created_at: created_at.into(),
     };
@@ -433,11 +434,12 @@ fn payment(GuestPayment { payment, name, email, .. }: GuestPayment) -> ExportedP
         reservation_id: payment.reservation.to_string(),
         name,
         email,
-        amount: payment.amount.map(money),
-        refunds: payment.refunds.iter().map(|refund| money(refund.amount)).collect(),
-        notes: notes.filter(|words| !words.is_empty()).cloned().collect(),
-        method: payment.hotel_method.into(),
-        method_name: payment.method,
+        amount: payment.amount.map(|money| money.amount),
+        currency: payment.amount.map(|money| money.currency.to_string()),
+        refund_amounts: payment.refunds.iter().map(|refund| refund.amount.amount).collect(),
+        note_texts: notes.filter(|words| !words.is_empty()).cloned().collect(),
+        payment_method: payment.hotel_method.into(),
+        payment_method_name: payment.method,
         invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
         bank_reference: payment.bank_reference,
         receipt_number: payment.receipt_number,

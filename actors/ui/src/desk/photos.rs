@@ -2,11 +2,11 @@
 
 use contracts::scope;
 use contracts::search::{
-    ListPhotos, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto,
+    AltText, ListPhotos, PHOTOS_MAX, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto,
 };
 use domain::PhotoId;
 use group::Failure;
-use input::{Input, Int, Text};
+use input::{Input, Text};
 use poem::web::Multipart;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -41,11 +41,11 @@ impl Subject {
 #[derive(Clone, Input)]
 struct PhotoChange {
     photo: PhotoId,
-    #[input(Text<0, PHOTO_TEXT_CHARS_MAX>, default)]
+    #[input(AltText, default)]
     alt_text: String,
     #[input(flatten)]
     subject: Subject,
-    #[input(Option<Int<1, 255>>)]
+    #[input(Option<PhotoPosition>)]
     position: Option<u8>,
     #[input(name = "do")]
     action: Option<Action>,

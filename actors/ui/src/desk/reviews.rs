@@ -2,12 +2,12 @@
 
 use contracts::scope;
 use contracts::search::{
-    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
-    ReviewPage,
+    AnswerReview, AnswerText, ListPendingReviews, ListReviews, ModerateReview, Refusal, RejectionReason,
+    Review, ReviewPage,
 };
 use domain::ReviewId;
 use group::{Call, Failure};
-use input::{Code, Faults, Input, Lines, Text};
+use input::{Code, Faults, Input};
 use poem::{Response, handler};
 use serde::Serialize;
 use wording::Worded;
@@ -23,7 +23,7 @@ const PAGE: u8 = 20;
 struct Answer {
     review: ReviewId,
     /// Without one, the answer is removed.
-    #[input(Option<Lines<1, REVIEW_ANSWER_CHARS_MAX>>)]
+    #[input(Option<AnswerText>)]
     text: Option<String>,
 }
 
@@ -33,7 +33,7 @@ struct Decision {
     review: ReviewId,
     #[input(default)]
     publish: bool,
-    #[input(Option<Text<1, REVIEW_ANSWER_CHARS_MAX>>)]
+    #[input(Option<RejectionReason>)]
     reason: Option<String>,
 }
 

@@ -64,7 +64,7 @@ fn revoke_sessions(turn: &mut Turn<'_, Users>, user: UserId, account: &mut Accou
 /// Reports a change of an account to the feed of events, which only its owner sees.
 fn publish(turn: &mut Turn<'_, Users>, user: UserId, kind: EventType) {
     let changes = vec![Change { kind, object: EventObject::User(user) }];
-    turn.emit(user.0, Publish { changes, at: turn.now() });
+    turn.emit(user.0, Publish { changes, at: turn.now(), is_test: false });
 }
 
 /// Notifies the owner of an account by mail.

@@ -6,6 +6,8 @@ use input::{Input, Text};
 use poem_openapi::Object;
 use use_cases::accounts::NewAccount;
 
+type LinkToken = Text<1, 200>;
+
 /// An account to create.
 #[derive(Input)]
 pub(super) struct UserCreate {
@@ -40,7 +42,7 @@ pub(super) struct User {
     /// Whether the user is an administrator
     pub administrator: bool,
     /// Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
-    pub hotels: Vec<String>,
+    pub hotel_ids: Vec<String>,
     /// When the account was created
     pub created_at: edge::Instant,
     /// The address that replaces `email` when the link in the mail to it is opened
@@ -56,10 +58,6 @@ pub(super) struct UserUpdate {
     /// A new name
     #[input(PersonName)]
     pub name: String,
-    /// A new password, with the current one
-    pub password: PasswordUpdate,
-    /// A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
-    pub email: EmailUpdate,
     /// The language of mails to you, a tag of BCP 47 such as `ja`
     #[input(LanguageTag)]
     pub language: String,
@@ -67,39 +65,39 @@ pub(super) struct UserUpdate {
 
 /// A new email address.
 #[derive(Input)]
-pub(super) struct EmailUpdate {
-    /// The current password
-    #[input(CurrentPassword)]
-    pub password: String,
+pub(super) struct EmailChange {
     /// The new email address
     #[input(AccountEmail)]
-    pub new: String,
-}
-
-/// The confirmation that an account is to be closed.
-#[derive(Object)]
-pub(super) struct UserClose {
+    pub email: String,
     /// The current password
-    #[oai(validator(max_length = 128))]
+    #[input(CurrentPassword)]
     pub password: String,
 }
 
 /// A new password.
 #[derive(Input)]
-pub(super) struct PasswordUpdate {
+pub(super) struct PasswordChange {
     /// The current password
     #[input(CurrentPassword)]
-    pub current: String,
+    pub password: String,
     /// The new password, 10 to 128 characters
     #[input(NewPassword)]
-    pub new: String,
+    pub new_password: String,
+}
+
+/// The confirmation that an account is to be closed.
+#[derive(Input)]
+pub(super) struct UserClose {
+    /// The current password
+    #[input(CurrentPassword)]
+    pub password: String,
 }
 
 /// The token of a link from a mail.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct EmailVerify {
     /// The `token` of the link
-    #[oai(validator(min_length = 1, max_length = 200))]
+    #[input(LinkToken)]
     pub token: String,
 }
 
@@ -115,7 +113,7 @@ pub(super) struct PasswordResetCreate {
 #[derive(Input)]
 pub(super) struct PasswordResetConfirm {
     /// The `token` of the link
-    #[input(Text<1, 200>)]
+    #[input(LinkToken)]
     pub token: String,
     /// 10 to 128 characters
     #[input(NewPassword)]
@@ -130,7 +128,7 @@ impl From<Account> for User {
             email_verified: account.verified,
             name: account.name,
             administrator: account.roles.administrator,
-            hotels: match account.roles.all_hotels {
+            hotel_ids: match account.roles.all_hotels {
                 true => vec![ALL_HOTELS.to_owned()],
                 false => account.roles.hotels.keys().map(ToString::to_string).collect(),
             },

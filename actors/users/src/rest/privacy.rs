@@ -1,11 +1,13 @@
 //! Export and erasure of personal data.
 
-use api_types::scope;
-use contracts::users::Person;
+use api_types::{Body, scope};
+use contracts::users::{AccountEmail, Person};
+use domain::GuestId;
 use edge::{ApiError, Json, NoStore, Problem, SignedIn};
 use group::Call;
+use input::{Faults, Input, Text};
 use personal_data::{Erased, Export, PersonalData, Records};
-use poem_openapi::{Object, OpenApi};
+use poem_openapi::OpenApi;
 use use_cases::accounts;
 
 use super::{SEVERAL_PEOPLE, STILL_NEEDED, Tag, failed};
@@ -20,33 +22,33 @@ pub struct PrivacyApi {
 }
 
 /// The person whose data is meant: either `email` or `guest_id`.
-#[derive(Object)]
+#[derive(Input)]
+#[input(check = Self::check_person)]
 struct PrivacyRequest {
     /// The email address, regardless of case
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(Option<AccountEmail>)]
     email: Option<String>,
     /// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
     /// others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
-    #[oai(validator(max_length = 64))]
-    guest_id: Option<String>,
+    guest_id: Option<GuestId>,
     /// With `email`: only the person with this name, among several who use the address. It reaches no account
-    #[oai(validator(min_length = 1, max_length = 120))]
+    #[input(Option<Text<1, 120>>)]
     name: Option<String>,
     /// With `email`: all people who use the address
-    all: Option<bool>,
+    #[input(default)]
+    all: bool,
 }
 
 impl PrivacyRequest {
-    fn person(&self) -> Result<Person, ApiError> {
-        if self.name.is_some() && (self.guest_id.is_some() || self.all == Some(true)) {
-            return Err(ApiError::invalid("/name", "cannot be combined with `guest_id` or `all`"));
-        }
-        match (&self.email, &self.guest_id) {
-            (Some(email), None) => Ok(Person::Address(email.clone())),
-            (None, Some(id)) => api_types::id_in_body(id, "/guest_id").map(Person::Guest),
-            (None, None) => Err(ApiError::invalid("/email", "is missing, and so is `guest_id`")),
-            (Some(_), Some(_)) => Err(ApiError::invalid("/guest_id", "cannot be combined with `email`")),
-        }
+    fn check_person(&self, faults: &mut Faults) {
+        let (guest, name) = (("guest_id", self.guest_id.is_some()), ("name", self.name.is_some()));
+        faults.require_one_of(&[("email", self.email.is_some()), guest]);
+        faults.forbid_with(name, guest);
+        faults.forbid_with(name, ("all", self.all));
+    }
+
+    fn person(&self) -> Person {
+        self.guest_id.map_or_else(|| Person::Address(self.email.clone().unwrap_or_default()), Person::Guest)
     }
 }
 
@@ -76,7 +78,7 @@ impl PrivacyApi {
     async fn export(
         &self,
         #[oai(scope = "scope::EXPORTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        request: Json<PrivacyRequest>,
+        request: Body<PrivacyRequest>,
     ) -> Result<NoStore<Export>, ApiError> {
         let call = caller.call();
         let records = self.find(&call, &request.0).await?;
@@ -92,7 +94,7 @@ impl PrivacyApi {
     async fn erase(
         &self,
         #[oai(scope = "scope::PRIVACY_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        request: Json<PrivacyRequest>,
+        request: Body<PrivacyRequest>,
     ) -> Result<Json<Erased>, ApiError> {
         let call = caller.call();
         let records = self.find(&call, &request.0).await?;
@@ -109,10 +111,9 @@ impl PrivacyApi {
 impl PrivacyApi {
     /// The records of a request, unless it leaves open whose are meant.
     async fn find(&self, call: &Call, request: &PrivacyRequest) -> Result<Records, ApiError> {
-        let (person, name) = (request.person()?, request.name.as_deref());
+        let (person, name) = (request.person(), request.name.as_deref());
         let records = self.personal_data.find_named(call, person, name).await.map_err(failed)?;
-        let mut names =
-            if name.is_some() || request.all == Some(true) { Vec::new() } else { records.people() };
+        let mut names = if name.is_some() || request.all { Vec::new() } else { records.people() };
         if names.len() < 2 {
             return Ok(records);
         }

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use api_types::{Schema, scope};
-use contracts::users::{ResetSecondFactor, Roles, SetRoles};
+use api_types::{Body, scope};
+use contracts::users::{AccountEmail, ResetSecondFactor, Roles, SetRoles, check_hotel_ids};
 use contracts::{ALL_HOTELS, HotelRole};
-use edge::{ApiError, IfMatch, Json, NoContent, SignedIn, WithETag};
+use domain::HotelId;
+use edge::{ApiError, IfMatch, NoContent, SignedIn, WithETag};
+use input::{Code, Faults, Input, List, Text};
+use poem_openapi::OpenApi;
 use poem_openapi::param::Header;
-use poem_openapi::{Object, OpenApi};
 
 use super::{Tag, User, failed};
 
@@ -17,28 +19,35 @@ pub struct RolesApi {
 }
 
 /// The account whose two-step verification is turned off.
-#[derive(Object)]
-#[oai(rename = "SecondFactorReset")]
-struct FactorReset {
+#[derive(Input)]
+struct SecondFactorReset {
     /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(AccountEmail)]
     email: String,
 }
 
 /// The roles of an account.
-#[derive(Object)]
+#[derive(Input)]
+#[input(check = Self::check_hotels)]
 struct UserRolesUpdate {
     /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(AccountEmail)]
     email: String,
     /// Whether the user is an administrator
-    #[oai(default)]
     administrator: bool,
     /// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
-    #[oai(default, validator(max_items = 200, max_length = 30))]
-    hotels: Vec<String>,
+    #[input(List<Text<1, 30>, 0, 200>)]
+    hotel_ids: Vec<String>,
     /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
-    role: Option<Schema<HotelRole>>,
+    role: Option<HotelRole>,
+}
+
+impl UserRolesUpdate {
+    fn check_hotels(&self, faults: &mut Faults) {
+        check_hotel_ids(&self.hotel_ids, faults);
+        let fits = self.hotel_ids != [ALL_HOTELS] || self.role.is_none_or(|role| role == HotelRole::Manager);
+        faults.require("role", fits, Code::new("not-a-choice").with("values", "`manager`"));
+    }
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
@@ -52,20 +61,12 @@ impl RolesApi {
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        grant: Json<UserRolesUpdate>,
+        grant: Body<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
-        let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
-        let all_hotels = hotels == [ALL_HOTELS];
-        let parse = |(at, text): (usize, &String)| api_types::id_in_body(text, &format!("/hotels/{at}"));
-        let hotels = match all_hotels {
-            true => Vec::new(),
-            false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
-        };
-        let role = role.map(|role| role.0);
-        if all_hotels && role.is_some_and(|role| role != HotelRole::Manager) {
-            return Err(ApiError::invalid("/role", "must be `manager` for all hotels"));
-        }
+        let UserRolesUpdate { email, administrator, hotel_ids, role } = grant.0;
+        let all_hotels = hotel_ids == [ALL_HOTELS];
+        let hotels: Vec<HotelId> = hotel_ids.iter().filter_map(|id| id.parse().ok()).collect();
         let (hotels, kept_hotels) = match role {
             Some(role) => (hotels.into_iter().map(|hotel| (hotel, role)).collect(), Vec::new()),
             None => (BTreeMap::new(), hotels),
@@ -84,7 +85,7 @@ impl RolesApi {
     async fn reset_second_factor(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        reset: Json<FactorReset>,
+        reset: Body<SecondFactorReset>,
     ) -> Result<NoContent, ApiError> {
         let request = ResetSecondFactor { email: reset.0.email };
         self.client.call(&caller.call(), request).await.map_err(failed)?;

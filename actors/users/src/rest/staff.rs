@@ -1,14 +1,15 @@
 //! Operations on the staff of a hotel.
 
-use api_types::{Body, Schema, scope};
+use api_types::{Body, Creation, Schema, scope};
 use contracts::HotelRole;
 use contracts::users::{
-    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName,
-    SetStaffRole, check_email,
+    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, PersonName, RemoveStaff, RevokeInvitation,
+    SetStaffName, SetStaffRole, check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn};
+use edge::{ApiError, IfMatch, Json, NoContent, SignedIn, Unchecked};
 use group::Client;
+use input::Input;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
@@ -20,10 +21,10 @@ pub struct StaffApi {
 }
 
 /// The new role of a member of staff.
-#[derive(Object)]
+#[derive(Input)]
 struct StaffMemberUpdate {
     /// The role
-    role: Schema<HotelRole>,
+    role: HotelRole,
 }
 
 /// A member of staff.
@@ -51,10 +52,10 @@ struct StaffName {
 }
 
 /// The new name of a colleague.
-#[derive(Object)]
+#[derive(Input)]
 struct StaffNameCreate {
     /// The name
-    #[oai(validator(min_length = 1, max_length = 120))]
+    #[input(PersonName)]
     name: String,
 }
 
@@ -80,6 +81,26 @@ struct Staff {
     names: Vec<StaffName>,
 }
 
+impl From<contracts::users::Invitation> for Invitation {
+    fn from(sent: contracts::users::Invitation) -> Self {
+        Self { email: sent.email, expires_at: sent.expires_at.into(), role: sent.role.into() }
+    }
+}
+
+impl StaffApi {
+    /// The open invitation of an address.
+    async fn invitation(
+        &self,
+        caller: &SignedIn,
+        hotel: HotelId,
+        email: &str,
+    ) -> Result<Option<contracts::users::Invitation>, ApiError> {
+        let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
+        let key = domain::email::key(email);
+        Ok(staff.invitations.into_iter().find(|sent| domain::email::key(&sent.email) == key))
+    }
+}
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
 impl StaffApi {
     /// Get the staff of a hotel
@@ -101,14 +122,9 @@ impl StaffApi {
             two_step: member.two_step,
             role: member.role.into(),
         };
-        let invitation = |invitation: contracts::users::Invitation| Invitation {
-            role: invitation.role.into(),
-            email: invitation.email,
-            expires_at: invitation.expires_at.into(),
-        };
         Ok(Json(Staff {
             members: staff.members.into_iter().map(member).collect(),
-            invitations: staff.invitations.into_iter().map(invitation).collect(),
+            invitations: staff.invitations.into_iter().map(Invitation::from).collect(),
             names: staff
                 .names
                 .into_iter()
@@ -132,14 +148,29 @@ impl StaffApi {
         let NewInvitation { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.clone(), role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
-        let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
-        let key = domain::email::key(&email);
-        let sent = staff.invitations.into_iter().find(|sent| domain::email::key(&sent.email) == key);
+        let sent = self.invitation(&caller, hotel, &email).await?;
         // A retry can come after the invitation was accepted or revoked. It has then expired.
         let expires_at = sent.map_or_else(protocol::Timestamp::wall_clock, |sent| sent.expires_at).into();
         let location = format!("/v1/hotels/{hotel}/invitations/{}", edge::path_segment(&email));
         let value = Invitation { email, expires_at, role: role.into() };
         Ok(edge::CreatedUnversioned { location, value })
+    }
+
+    /// Get an invitation
+    ///
+    /// It is not found once it is accepted, revoked or expired.
+    #[oai(path = "/hotels/:hotel_id/invitations/:email", method = "get", operation_id = "getInvitation")]
+    async fn get_invitation(
+        &self,
+        #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The email address that was invited
+        #[oai(validator(max_length = 254))]
+        email: Path<String>,
+    ) -> Result<Json<Invitation>, ApiError> {
+        let sent = self.invitation(&caller, api_types::id_in_path(&hotel_id)?, &email).await?;
+        sent.map(|sent| Json(sent.into())).ok_or_else(|| ApiError::not_found("This address is not invited."))
     }
 
     /// Accept invitations
@@ -186,11 +217,12 @@ impl StaffApi {
         hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
-        change: MergePatch<StaffMemberUpdate>,
+        change: Unchecked<Creation<StaffMemberUpdate>, true>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let user = api_types::id_in_path(&user_id)?;
-        let request = SetStaffRole { hotel, user, role: change.0.role.0 };
+        let StaffMemberUpdate { role } = input::read(&change.0).map_err(api_types::invalid)?;
+        let request = SetStaffRole { hotel, user, role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -208,7 +240,7 @@ impl StaffApi {
         hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
-        new: Json<StaffNameCreate>,
+        new: Body<StaffNameCreate>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let user = api_types::id_in_path(&user_id)?;

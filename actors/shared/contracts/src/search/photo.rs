@@ -14,6 +14,10 @@ pub const PHOTO_PREVIEW_WIDTH: u16 = 400;
 pub const PHOTO_BYTES_MAX: usize = 500_000;
 /// The longest description, in characters.
 pub const PHOTO_TEXT_CHARS_MAX: usize = 200;
+/// The description of a photo, as staff enter it.
+pub type AltText = input::Text<0, PHOTO_TEXT_CHARS_MAX>;
+/// A place among the photos of a hotel and its logo.
+pub type PhotoPosition = input::Int<1, { PHOTOS_MAX as i64 + 1 }>;
 
 /// A photo of a hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

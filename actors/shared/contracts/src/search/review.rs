@@ -5,6 +5,7 @@
 
 use domain::text::is_blank;
 use domain::{Date, HotelId, ReservationId, ReviewId};
+use input::{Input, Int, Lines, Text};
 use protocol::{Access, Personal, Request, Route, Timestamp, Urgency};
 use serde::{Deserialize, Serialize};
 
@@ -20,17 +21,26 @@ pub const REVIEW_TEXT_CHARS_MAX: usize = 3_000;
 pub const REVIEW_AUTHOR_CHARS_MAX: usize = 60;
 /// Also for the reason of a rejection.
 pub const REVIEW_ANSWER_CHARS_MAX: usize = 2_000;
+/// The answer to a review, as staff enter it.
+pub type AnswerText = Lines<1, REVIEW_ANSWER_CHARS_MAX>;
+/// The reason for the rejection of a review, as staff enter it.
+pub type RejectionReason = Text<1, REVIEW_ANSWER_CHARS_MAX>;
 
-/// A guest's review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+/// A review as the guest writes it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[input(name = "ReviewCreate")]
 pub struct ReviewText {
-    /// From 1 to [`RATING_MAX`].
+    /// How the guest rates the stay, from 1 to 10.
+    #[input(Int<1, { RATING_MAX as i64 }>, name = "score")]
     pub rating: u8,
-    /// Empty if there is none.
+    /// The title, if there is one.
+    #[input(Text<0, REVIEW_TITLE_CHARS_MAX>, sparse)]
     pub title: String,
-    /// Plain text; empty if the guest only rated the stay.
+    /// Plain text, unless the guest only rates the stay.
+    #[input(Lines<0, REVIEW_TEXT_CHARS_MAX>, sparse)]
     pub text: String,
     /// The name under which it is published.
+    #[input(Text<1, REVIEW_AUTHOR_CHARS_MAX>)]
     pub author: String,
 }
 
@@ -70,7 +80,7 @@ impl InvalidReview {
     /// The name of the field in requests.
     pub const fn field(self) -> &'static str {
         match self {
-            Self::Rating { .. } => "rating",
+            Self::Rating { .. } => "score",
             Self::Author { .. } => "author",
             Self::Title { .. } => "title",
             Self::Text { .. } | Self::Answer { .. } => "text",

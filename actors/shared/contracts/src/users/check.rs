@@ -1,7 +1,6 @@
 //! The rules for email addresses, names and passwords.
 
-use domain::email::{LABEL_BYTES_MAX, key};
-use domain::text::{is_blank, is_space};
+use domain::text::is_blank;
 use serde::{Deserialize, Serialize};
 
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
@@ -49,7 +48,7 @@ impl InvalidField {
             | Self::PasswordRepeats
             | Self::PasswordIsCommon
             | Self::PasswordNotHashed => "password",
-            Self::TooManyHotels { .. } => "hotels",
+            Self::TooManyHotels { .. } => "hotel_ids",
             Self::SecondFactor => "second_factor",
             Self::Passkey => "passkey",
             Self::Language => "language",
@@ -63,29 +62,13 @@ impl InvalidField {
 /// # Errors
 /// The reason.
 pub fn check_email(email: &str) -> Result<(), InvalidField> {
-    // The key has the domain as mail servers see it, which can take more bytes.
-    let key = if email.len() > EMAIL_BYTES_MAX { email.to_owned() } else { key(email) };
-    if key.len() > EMAIL_BYTES_MAX {
-        return Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 });
+    if domain::email::is_valid(email) {
+        Ok(())
+    } else if email.len() > EMAIL_BYTES_MAX || domain::email::key(email).len() > EMAIL_BYTES_MAX {
+        Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 })
+    } else {
+        Err(InvalidField::Email)
     }
-    let (local, domain) = key.split_once('@').ok_or(InvalidField::Email)?;
-    let is_label = |label: &str| {
-        (1..=LABEL_BYTES_MAX).contains(&label.len())
-            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-            && !label.starts_with('-')
-            && !label.ends_with('-')
-    };
-    let is_hidden =
-        |c: char| matches!(c, '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{feff}');
-    let plain = |c: char| !c.is_control() && !is_space(c) && !is_hidden(c) && !"<>()[],;:\\\"".contains(c);
-    // `a***@example.com` would be a valid address, but it comes from a masked reply and must not replace the real one.
-    let is_valid = email.chars().all(plain)
-        && !protocol::disclosure::is_masked(email)
-        && local.len() <= 64
-        && local.split('.').all(|part| !part.is_empty())
-        && domain.contains('.')
-        && domain.split('.').all(is_label);
-    if is_valid { Ok(()) } else { Err(InvalidField::Email) }
 }
 
 /// Checks a name.

@@ -65,6 +65,18 @@ impl NewPassword {
     }
 }
 
+/// Checks the member `hotel_ids` of a user or a client: ids of hotels, or only [`ALL_HOTELS`](crate::ALL_HOTELS).
+pub fn check_hotel_ids(ids: &[String], faults: &mut Faults) {
+    for (index, id) in ids.iter().enumerate() {
+        let (is_valid, code) = if id == crate::ALL_HOTELS {
+            (ids.len() == 1, Code::new("all-hotels-and-others"))
+        } else {
+            (id.parse::<domain::HotelId>().is_ok(), Code::new("not-a-hotel-id"))
+        };
+        faults.require(&format!("hotel_ids/{index}"), is_valid, code);
+    }
+}
+
 fn report(checked: Result<(), InvalidField>, faults: &mut Faults) {
     checked.unwrap_or_else(|why| faults.add(why.into()));
 }
