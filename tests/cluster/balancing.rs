@@ -29,12 +29,15 @@ async fn a_node_that_joins_under_load_is_filled_without_a_failed_request() {
     })
     .await;
     let preview: Value = serde_json::from_str(&run(&cluster, "rebalance --dry-run --json")).unwrap();
-    assert_eq!(preview["nodes"][3]["before"]["replicas"], 1, "nothing moves while it is off: {preview:#}");
+    assert_eq!(
+        preview["nodes"][3]["before"]["replica_count"], 1,
+        "nothing moves while it is off: {preview:#}"
+    );
     assert!(run(&cluster, "rebalance --dry-run").to_lowercase().contains("cpu cores"));
 
     assert!(run(&cluster, "balancing on").contains("unpin`: pdf/0"));
     eventually("n4 to be filled", || async {
-        (cluster.status(&admin).await?["nodes"][3]["groups"].as_u64()? >= 5).then_some(())
+        (cluster.status(&admin).await?["nodes"][3]["replica_count"].as_u64()? >= 5).then_some(())
     })
     .await;
     assert!(run(&cluster, "audit --limit 200 --json").contains("to n4: automatic balancing: "));

@@ -21,10 +21,10 @@ async fn every_replica_is_compared_while_reservations_are_made() {
     println!("{} checks, longest gap between responses {} ms", checked.len(), report["longest_gap_ms"]);
     for checked in checked {
         let checked: Value = serde_json::from_str(&checked).expect("the result is not JSON");
-        assert_eq!(checked["groups"], checked["groups_total"], "{checked:#}");
+        assert_eq!(checked["checked_group_count"], checked["group_count"], "{checked:#}");
         assert_eq!(
-            checked["replicas"].as_u64(),
-            checked["groups"].as_u64().map(|groups| 3 * groups),
+            checked["replica_count"].as_u64(),
+            checked["checked_group_count"].as_u64().map(|groups| 3 * groups),
             "{checked:#}"
         );
         assert!(checked["rows"].as_u64() > Some(0), "{checked:#}");

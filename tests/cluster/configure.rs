@@ -53,7 +53,7 @@ async fn changed_settings_are_previewed_applied_and_audited() {
         let services = settings["services"].as_array().unwrap().clone();
         services.into_iter().find(|service| service["service"] == "pdf").unwrap()
     };
-    assert_eq!(pdf(&settings)["replicas"], 3, "{settings}");
+    assert_eq!(pdf(&settings)["replica_count"], 3, "{settings}");
 
     // From three replicas to one, then to the node with the label, and back to three.
     let refused = configure(&cluster, one, &[]).refused();
@@ -67,7 +67,7 @@ async fn changed_settings_are_previewed_applied_and_audited() {
     let labelled = "[services.pdf]\nreplicas = 1\nonly_on = [\"paper\"]\n";
     configure(&cluster, labelled, &[]).done();
     assert_eq!(voters(&cluster, &admin, "pdf/0").await, ["n3"]);
-    let more = json!({"group": "pdf/0", "to": "n1"});
+    let more = json!({"group": "pdf/0", "to_node": "n1"});
     admin.post("/v1/cluster/moves", &more).await.problem(409, "placement-rule");
     let printed = configure(&cluster, "[cluster]\nname = \"inn\"\nreplace_after = \"7m\"\n", &["--json"]);
     // The file has the table twice, so the error names the line.

@@ -40,8 +40,8 @@ async fn the_examples_of_the_cluster_succeed() {
         group["replicas"].as_array().unwrap().iter().map(|replica| text(&replica["node"])).collect();
     let free = cluster.names().into_iter().find(|name| !nodes.contains(&name.as_str())).unwrap();
     let between = |example: &mut Value| {
-        example["from"] = nodes[0].into();
-        example["to"] = free.into();
+        example["from_node"] = nodes[0].into();
+        example["to_node"] = free.into();
     };
     let begun = send(&admin, "createMove", "", between).await;
     eventually("the move to end", || async {

@@ -42,7 +42,7 @@ async fn the_node_of_an_isolated_service_can_be_killed_and_restarted() {
 
     // The API refuses moves that violate the placement rules.
     for (group, to) in [("search/0", "n1"), ("reservations/0", "n4")] {
-        let body = json!({"group": group, "to": to});
+        let body = json!({"group": group, "to_node": to});
         admin.post("/v1/cluster/moves", &body).await.problem(409, "placement-rule");
     }
 

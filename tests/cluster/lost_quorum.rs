@@ -316,7 +316,7 @@ async fn own_books(admin: &Caller) -> BTreeMap<String, i64> {
     let page = admin.get("/v1/payments?limit=100").await.expect(200).json();
     let payments = page["items"].as_array().unwrap().iter().map(|payment| {
         let captured = payment["succeeded_at"].is_string() || payment["refunded"].is_object();
-        let paid = if captured { payment["amount"]["amount"].as_i64().unwrap_or_default() } else { 0 };
+        let paid = if captured { payment["amount"].as_i64().unwrap_or_default() } else { 0 };
         let refunded = payment["refunded"]["amount"].as_i64().unwrap_or_default();
         (text(&payment["id"]).to_owned(), paid - refunded)
     });

@@ -34,7 +34,7 @@ async fn groups(cluster: &Cluster, admin: &Caller) -> Vec<Group> {
 }
 
 async fn begin(admin: &Caller, group: &str, from: &str, to: &str) -> String {
-    let body = json!({"group": group, "from": from, "to": to});
+    let body = json!({"group": group, "from_node": from, "to_node": to});
     let begun = admin.post("/v1/cluster/moves", &body).await.expect(202).json();
     text(&begun["id"]).to_owned()
 }
@@ -80,7 +80,9 @@ async fn concurrent_moves_and_drains_complete() {
     let (one, other) = (from(two[0]), from(two[1]));
     let begun = tokio::join!(begin(&admin, &two[0].name, &one, to), begin(&admin, &two[1].name, &other, to));
     // The same request during the move is refused or returns the existing move.
-    let again = admin.post("/v1/cluster/moves", &json!({"group": two[0].name, "from": one, "to": to})).await;
+    let again = admin
+        .post("/v1/cluster/moves", &json!({"group": two[0].name, "from_node": one, "to_node": to}))
+        .await;
     assert!([202, 409].contains(&again.status), "{}", again.text());
     for id in [begun.0, begun.1] {
         let moved = ended(&admin, &id).await;
@@ -130,7 +132,7 @@ async fn concurrent_moves_and_drains_complete() {
     assert_eq!(problem["other"], drained, "{problem}");
     eventually(&format!("{drained} to be empty"), || async {
         let shown = admin.get(&format!("/v1/cluster/nodes/{drained}")).await.expect(200).json();
-        (shown["state"] == "drained" && shown["groups"] == 0).then_some(())
+        (shown["state"] == "drained" && shown["replica_count"] == 0).then_some(())
     })
     .await;
     // The drained node can be killed without any failed request.

@@ -76,7 +76,7 @@ async fn create_backup(admin: &Caller) -> Value {
         let is_transient = |problem: &str| {
             ["lead", "time", "too long", "does not end", "session"].iter().any(|word| problem.contains(word))
         };
-        assert!(ended["problem"].as_str().is_none_or(is_transient), "{ended}");
+        assert!(ended["error"].as_str().is_none_or(is_transient), "{ended}");
         (ended["state"] == "created").then_some(ended)
     })
     .await
@@ -120,7 +120,7 @@ async fn backups_are_made_verified_and_downloaded_on_any_node() {
     damaged[middle] ^= 1;
     std::fs::write(&at, &damaged).unwrap();
     first.post(&format!("{path}/verify"), &json!({})).await.expect(202);
-    assert!(text(&reaches("damaged").await["problem"]).contains("damaged"));
+    assert!(text(&reaches("damaged").await["error"]).contains("damaged"));
     std::fs::write(&file, &damaged).unwrap();
     let refused = server.auberge(&["backup", "verify", &name, "--key", &key]).refused();
     assert!(refused.contains("cannot be restored"), "{refused}");

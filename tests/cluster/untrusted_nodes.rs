@@ -61,7 +61,10 @@ async fn untrusted_nodes_are_rejected() {
         assert_eq!(anyone.get("/readyz").await.status, 503);
         let shown = cluster.status(&cluster.admin("n1").await).await.unwrap();
         let untrusted = shown["nodes"].as_array().unwrap().iter().find(|node| node["name"] == "n4");
-        assert!(untrusted.is_none_or(|node| node["state"] == "down" && node["groups"] == 0), "{shown:#}");
+        assert!(
+            untrusted.is_none_or(|node| node["state"] == "down" && node["replica_count"] == 0),
+            "{shown:#}"
+        );
         cluster.kill("n4");
     }
     std::fs::write(&config, &settings).unwrap();

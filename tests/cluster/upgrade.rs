@@ -132,7 +132,7 @@ async fn an_upgrade_is_called_off_and_then_completed_under_load() {
     history.end(&cluster).await;
 
     let state = wait_for_upgrade(&cluster, "the record", |state| state["last"].is_object()).await;
-    assert!(text(&state["last"]["backup"]).starts_with("bak_"), "{state}");
+    assert!(text(&state["last"]["backup_name"]).starts_with("bak_"), "{state}");
     let admin = cluster.admin("n1").await;
     for (kind, entries) in [("upgrade.begun", 2), ("upgrade.cancelled", 1), ("upgrade.completed", 1)] {
         assert_eq!(logged(&admin, kind).await, entries, "{kind}");

@@ -75,7 +75,7 @@ function planKill(node) {
 
 /** Each node's load before and after a plan. */
 function loadTable(nodes) {
-  const columns = [["CPU cores", (load) => load.cpu_cores.toFixed(2)], ["Replicas", (load) => load.replicas], ["Leaders", (load) => load.leaders]];
+  const columns = [["CPU cores", (load) => load.cpu_cores.toFixed(2)], ["Replicas", (load) => load.replica_count], ["Leaders", (load) => load.leader_count]];
   return h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: "Load before and after" }, h("table", {},
     h("thead", {}, h("tr", {}, ["Node", ...columns.map(([name]) => name)].map((name) => h("th", { scope: "col" }, name)))),
     h("tbody", {}, nodes.map(({ node, before, after }) => h("tr", {}, h("th", { scope: "row" }, node),
@@ -111,7 +111,7 @@ function planMove(group, from, to, leaderOnly) {
     ? `${to} becomes the leader. Requests wait for a few milliseconds.`
     : `${to} gets a copy of ${bytes(group.bytes)}, then ${from} deletes its own. The group stays available.`;
   propose(`Move ${group.group}`, { text, steps, verb: "Start" }, () =>
-    call("POST", "cluster/moves", { group: group.group, to, from: leaderOnly ? undefined : from, leader_only: leaderOnly }));
+    call("POST", "cluster/moves", { group: group.group, to_node: to, from_node: leaderOnly ? undefined : from, leader_only: leaderOnly }));
 }
 
 /** What a replica is, and where it or its leadership can go. */

@@ -36,12 +36,12 @@ async function readBackups() {
 }
 
 function backupEntry(backup) {
-  const { id, node, created_at: at, state, problem } = backup;
+  const { id, node, created_at: at, state, error } = backup;
   const [text, tone] = backupStates[state];
   const complete = !["creating", "failed"].includes(state);
   const action = (name, run, more) => h("button", { type: "button", className: `button compact ${more}`, ariaLabel: `${name} the backup ${id}`, onclick: doing(run) }, name);
   return h("li", {},
-    h("div", {}, time(at), " ", pill(text, tone), h("small", { className: "soft" }, `${bytes(backup.bytes)} on ${node} · ${id}`), problem && h("small", { className: "wrong" }, sentence(problem))),
+    h("div", {}, time(at), " ", pill(text, tone), h("small", { className: "soft" }, `${bytes(backup.bytes)} on ${node} · ${id}`), error && h("small", { className: "wrong" }, sentence(error))),
     mayManage() && state !== "creating" && h("span", { className: "row" },
       complete && state !== "verifying" && action("Verify", async () => { await call("POST", `cluster/backups/${id}/verify`); await readBackups(); }, "second"),
       complete && action("Download", () => download(backup), "second"),

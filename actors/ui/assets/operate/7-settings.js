@@ -16,13 +16,13 @@ function settingsForm({ replace_after_seconds: replaceAfter, services }, again) 
   const minutes = h("input", { id: "replace-after", type: "number", min: 1, max: 44_640, required: true, value: shown, disabled: fixed });
   const rows = services.map((one) => {
     const text = (value, what) => h("input", { value: value.join(", "), ariaLabel: `${one.service}: ${what}`, disabled: fixed, maxLength: 1000 });
-    const replicas = h("select", { ariaLabel: `${one.service}: replicas`, disabled: fixed }, [1, 3, 5, 7].map((number) => h("option", { value: number, selected: number === one.replicas }, String(number))));
+    const replicas = h("select", { ariaLabel: `${one.service}: replicas`, disabled: fixed }, [1, 3, 5, 7].map((number) => h("option", { value: number, selected: number === one.replica_count }, String(number))));
     return { one, replicas, onlyOn: text(one.only_on, "only on nodes with one of these labels"), neverWith: text(one.never_with, "never beside these services") };
   });
   const changes = () => {
     const changed = rows.map(({ one, replicas, onlyOn, neverWith }) => {
       const update = { service: one.service };
-      if (Number(replicas.value) !== one.replicas) update.replicas = Number(replicas.value);
+      if (Number(replicas.value) !== one.replica_count) update.replica_count = Number(replicas.value);
       if (names(onlyOn.value).join() !== one.only_on.join()) update.only_on = names(onlyOn.value);
       if (names(neverWith.value).join() !== one.never_with.join()) update.never_with = names(neverWith.value);
       return update;
@@ -48,7 +48,7 @@ async function planSettings(update, again) {
     steps: plan.plan, risks: plan.at_risk, verb: "Change",
     text: plan.plan.length ? "These moves follow, and the groups stay available." : "No replica moves.",
     more: h("div", { className: "stack" },
-      h("ul", { className: "plain" }, plan.changes.map(({ setting, from, to }) => h("li", {}, h("b", {}, setting), h("span", { className: "route" }, ` ${from} → ${to}`)))),
+      h("ul", { className: "plain" }, plan.changes.map(({ setting, old_value, new_value }) => h("li", {}, h("b", {}, setting), h("span", { className: "route" }, ` ${old_value} → ${new_value}`)))),
       broken.length > 0 && h("p", { className: "notice heed" }, `No other node may take ${count(broken.length, "replica")}, which will be against the rules where they are: ${broken.map((one) => `${one.group} on ${one.node}`).join(", ")}.`)),
   }, async (force) => {
     await call("POST", "cluster/configure", { ...update, force });

@@ -16,8 +16,8 @@ function completedUpgrade({ last, single_node: isSingle }) {
     : [`To go back, restore the backup with ${last.from_release}. All changes since that backup would be lost.`];
   return h("div", { className: "notice" }, h("div", {},
     h("p", {}, h("strong", {}, `Upgraded from ${last.from_release} to ${last.to_release}: `), time(last.completed_at), "."),
-    lineList(last.steps),
-    last.backup ? h("p", {}, "The backup from before it is ", h("span", { className: "code" }, last.backup), ". ", wayBack) : h("p", {}, "No backup was recorded for it.")));
+    lineList(last.step_descriptions),
+    last.backup_name ? h("p", {}, "The backup from before it is ", h("span", { className: "code" }, last.backup_name), ". ", wayBack) : h("p", {}, "No backup was recorded for it.")));
 }
 
 async function readUpgrade() {

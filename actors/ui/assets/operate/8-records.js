@@ -109,11 +109,11 @@ const clients = () => list("Clients", "clients", ["Name", "Client id", "Scopes",
 }, "There are no clients.");
 
 const accounts = () => list("Accounts", "users", ["Name", "Email", "Role", "Administrator"], (user, again) => {
-  const hotels = user.hotels.includes("*") ? "staff of all hotels" : user.hotels.length ? `staff of ${count(user.hotels.length, "hotel")}` : "guest";
+  const hotels = user.hotel_ids.includes("*") ? "staff of all hotels" : user.hotel_ids.length ? `staff of ${count(user.hotel_ids.length, "hotel")}` : "guest";
   const change = async () => {
     const question = user.administrator ? `Revoke the administrator role of ${user.email}?` : `Make ${user.email} an administrator? They may then operate the whole system.`;
     if (!window.confirm(question)) return;
-    await call("PUT", "users/roles", { email: user.email, administrator: !user.administrator, hotels: user.hotels });
+    await call("PUT", "users/roles", { email: user.email, administrator: !user.administrator, hotel_ids: user.hotel_ids });
     await again();
   };
   const text = user.administrator ? "Revoke" : "Grant";

@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 #[oai(rename = "AuditRecord")]
 pub struct AuditResponse {
     /// Sequence number
+    #[serde(rename = "record_number")]
+    #[oai(rename = "record_number")]
     pub number: u64,
     /// Time
     pub at: Instant,

@@ -20,6 +20,8 @@ pub struct BackupResponse {
     pub bytes: u64,
     /// Why it could not be created, is damaged, or lacks a group
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "error")]
+    #[oai(rename = "error")]
     pub problem: Option<String>,
 }
 

@@ -13,10 +13,16 @@ pub struct CheckResult {
     /// Skipped checks, with the reason, one line each
     pub not_checked: Vec<String>,
     /// Number of groups that were checked
+    #[serde(rename = "checked_group_count")]
+    #[oai(rename = "checked_group_count")]
     pub groups: u32,
     /// Number of all groups
+    #[serde(rename = "group_count")]
+    #[oai(rename = "group_count")]
     pub groups_total: u32,
     /// Number of replicas that were compared
+    #[serde(rename = "replica_count")]
+    #[oai(rename = "replica_count")]
     pub replicas: u32,
     /// Number of rows that were read on a replica of each group
     pub rows: u64,

@@ -15,9 +15,13 @@ pub struct MoveResponse {
     pub group: String,
     /// The node that the replica or leadership leaves; absent if a replica is only added
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "from_node")]
+    #[oai(rename = "from_node")]
     pub from: Option<String>,
     /// The node that the replica or leadership moves to; absent if a replica is only removed
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "to_node")]
+    #[oai(rename = "to_node")]
     pub to: Option<String>,
     /// All nodes that a replica or leadership leaves
     pub leave: Vec<String>,
@@ -106,10 +110,14 @@ pub struct MoveCreate {
     pub group: String,
     /// The node that takes the replica or leadership
     #[oai(validator(min_length = 1, max_length = 64))]
+    #[serde(rename = "to_node")]
+    #[oai(rename = "to_node")]
     pub to: String,
     /// The node that it leaves; chosen by the directory if absent
     #[oai(validator(min_length = 1, max_length = 64))]
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "from_node")]
+    #[oai(rename = "from_node")]
     pub from: Option<String>,
     /// Whether only leadership moves
     #[serde(default)]
@@ -157,7 +165,7 @@ mod tests {
         let new =
             MoveCreate { group: "auth/0".to_owned(), to: "n2".to_owned(), from: None, leader_only: false };
         let json = serde_json::to_value(&new).unwrap();
-        assert_eq!(json, serde_json::json!({"group": "auth/0", "to": "n2", "leader_only": false}));
+        assert_eq!(json, serde_json::json!({"group": "auth/0", "to_node": "n2", "leader_only": false}));
         assert_eq!(MoveCreate::parse_from_json(Some(json)).unwrap(), new);
     }
 }

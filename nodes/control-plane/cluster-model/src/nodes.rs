@@ -40,8 +40,12 @@ pub struct NodeResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<Instant>,
     /// Number of replicas
+    #[serde(rename = "replica_count")]
+    #[oai(rename = "replica_count")]
     pub groups: u32,
     /// Number of groups that it leads
+    #[serde(rename = "leader_count")]
+    #[oai(rename = "leader_count")]
     pub leaders: u32,
     /// Size of its replicas in bytes
     pub bytes: u64,

@@ -40,8 +40,12 @@ pub struct NodeLoadResponse {
     /// CPU use of its process, in cores
     pub cpu_cores: f64,
     /// Number of replicas
+    #[serde(rename = "replica_count")]
+    #[oai(rename = "replica_count")]
     pub replicas: u32,
     /// Number of groups that it leads
+    #[serde(rename = "leader_count")]
+    #[oai(rename = "leader_count")]
     pub leaders: u32,
 }
 

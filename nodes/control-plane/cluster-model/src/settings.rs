@@ -25,6 +25,8 @@ pub struct ServiceResponse {
     /// Number of shards; fixed when the cluster was created
     pub shards: u16,
     /// Replicas of each of its groups, if there are enough nodes
+    #[serde(rename = "replica_count")]
+    #[oai(rename = "replica_count")]
     pub replicas: u32,
     /// Only on nodes with one of these labels; on any node if empty
     pub only_on: Vec<String>,
@@ -63,6 +65,8 @@ pub struct ConfigureService {
     /// Replicas of each of its groups: 1, 3, 5 or 7
     #[oai(validator(minimum(value = "1"), maximum(value = "7")))]
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "replica_count")]
+    #[oai(rename = "replica_count")]
     pub replicas: Option<u8>,
     /// Only on nodes with one of these labels; on any node if empty
     #[oai(validator(max_items = 16, max_length = 100))]
@@ -97,8 +101,12 @@ pub struct ChangeResponse {
     /// `services.pdf.replicas`
     pub setting: String,
     /// The old value
+    #[serde(rename = "old_value")]
+    #[oai(rename = "old_value")]
     pub from: String,
     /// The new value
+    #[serde(rename = "new_value")]
+    #[oai(rename = "new_value")]
     pub to: String,
 }
 

@@ -96,8 +96,12 @@ pub struct LastUpgradeResponse {
     pub completed_at: Instant,
     /// The full backup that was made before it: its path on a single machine, its id in a cluster
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "backup_name")]
+    #[oai(rename = "backup_name")]
     pub backup: Option<String>,
     /// Its steps, one line each
+    #[serde(rename = "step_descriptions")]
+    #[oai(rename = "step_descriptions")]
     pub steps: Vec<String>,
 }
 
