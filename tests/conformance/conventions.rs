@@ -45,15 +45,44 @@ fn the_document_states_the_conventions() {
         }
         // The reply to a registration is the same for known and unknown addresses.
         if status == "201" && operation.name != "registerUser" {
-            let has_id = ["id", "number", "code", "email", "client_id", "hotel_id"]
-                .iter()
-                .any(|name| reply[name].is_object());
+            let has_id = [
+                "id",
+                "number",
+                "line_number",
+                "entry_number",
+                "sale_number",
+                "code",
+                "email",
+                "client_id",
+                "hotel_id",
+            ]
+            .iter()
+            .any(|name| reply[name].is_object());
             require(has_id, "what is created is returned with its id");
         }
         let creates = ["create", "add", "invite"].iter().any(|verb| operation.name.starts_with(verb));
         require(!creates || status != "204", "what is created is returned");
     }
     found.assert_none();
+}
+
+#[test]
+fn the_lists_that_a_copy_needs_take_updated_since() {
+    let all = operations();
+    for name in [
+        "listBlocks",
+        "listCompanies",
+        "listGuests",
+        "listHotelReservations",
+        "listHotels",
+        "listInvoices",
+        "listPayments",
+        "listReservations",
+        "listRooms",
+    ] {
+        let list = all.iter().find(|one| one.name == name).unwrap_or_else(|| panic!("no operation {name}"));
+        assert!(list.parameter("updated_since").is_some(), "{name}");
+    }
 }
 
 /// Each example is sent with each of the narrowest scopes of its operation.
@@ -89,8 +118,15 @@ async fn examples_succeed_and_follow_the_conventions(is_chosen: fn(&Operation) -
                 _ => scene.sender(&example.step).await,
             };
             let reader = scene.sender(&example.step).await;
-            let is_done = send(&example, &caller, &reader, &mut found).await.is_some();
-            if !is_done || example.step.by != Sender::Staff {
+            let Some(answer) = send(&example, &caller, &reader, &mut found).await else { break };
+            if operation.name == "registerUser" {
+                // Only its owner can read the new account.
+                let owner = scene.sender(&scene.step("getMe")).await;
+                read_location(operation, &answer, &owner, &mut found).await;
+            } else {
+                read_location(operation, &answer, &reader, &mut found).await;
+            }
+            if example.step.by != Sender::Staff {
                 break;
             }
         }
@@ -109,8 +145,17 @@ async fn all_other_examples_succeed_and_follow_the_conventions() {
     examples_succeed_and_follow_the_conventions(|one| !one.path.starts_with("/v1/reservations")).await;
 }
 
-/// `None` if the example does not succeed. `reader` may read the objects on its path.
-async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut Findings) -> Option<()> {
+/// Reads what an operation has created or begun. The `Location` of a redirect is not ours.
+async fn read_location(operation: &Operation, answer: &Answer, reader: &Caller, found: &mut Findings) {
+    let location = answer.header("location");
+    if answer.status < 300 && !location.is_empty() {
+        let read = reader.get(location).await;
+        found.expect(operation, read.status == 200, &format!("GET of its Location {location}"), &read);
+    }
+}
+
+/// The response, or `None` if the example does not succeed. `reader` may read the objects on its path.
+async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut Findings) -> Option<Answer> {
     let operation = &example.operation;
     if let Some(why) = &example.step.impossible {
         let answer = example.request(caller).await;
@@ -165,7 +210,7 @@ async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut F
     if operation.parameter("cursor").is_some() {
         pages(example, caller, &first, found).await;
     }
-    Some(())
+    Some(first)
 }
 
 /// The versions of the resources on the path of an example, the outermost first; `None` for one that does not exist.

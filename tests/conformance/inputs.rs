@@ -1,11 +1,15 @@
 //! Sends every operation of the OpenAPI document what it does not accept: headers that cannot be read, parameters and
-//! members that are not documented or are repeated, and nulls in changes.
+//! members that are not documented or are repeated, and nulls in changes. Also finds bodies that are no checked types.
 
+use std::sync::LazyLock;
+
+use regex::{Captures, Regex};
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, RequestBuilder};
 
 use crate::conformance::operations::{Operation, operations, resolved};
 use crate::conformance::scene::{Example, Scene};
+use crate::conformance::turns::sources;
 
 struct Walk {
     scene: Scene,
@@ -156,14 +160,51 @@ async fn a_null_clears_what_is_nullable() {
     let changed = admin.patch(&property, &json!({ "email": null })).await.expect(200).json();
     assert!(changed.get("email").is_none(), "{changed}");
     assert_eq!(changed["name"], before["name"]);
-    let season = json!({ "months": vec![1100; 12], "weekdays": vec![1000; 7] });
+    let season = json!({ "month_factors": vec![1100; 12], "weekday_factors": vec![1000; 7] });
     let dear = admin.patch(&room_type, &json!({ "season": season })).await.expect(200).json();
-    assert_eq!(dear["season"]["months"][0], 1100);
+    assert_eq!(dear["season"]["month_factors"][0], 1100);
     let flat = admin.patch(&room_type, &json!({ "season": null })).await.expect(200).json();
-    assert_eq!(flat["season"]["months"][0], 1000);
+    assert_eq!(flat["season"]["month_factors"][0], 1000);
     let line = test_support::hotel("twice", "Twice", 1).to_string().replacen('{', "{\"name\":\"Once\",", 1);
     let imported =
         admin.request(reqwest::Method::POST, "/v1/hotels/import").bytes("application/x-ndjson", line).await;
     let result = &imported.expect(200).json()["items"][0];
     assert_eq!(result["problem"]["errors"][0]["pointer"], "/name", "{result}");
+}
+
+/// The parameters in a source file that take a JSON body without the checks of an `input::Input`.
+fn unchecked_bodies(source: &str) -> Vec<&str> {
+    static BODY: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"\S+: (?:\w+::)*(Json|MergePatch|OptionalJson|Unread|Unchecked)<(?:\w+::)*(\w+)").unwrap()
+    });
+    let is_checked =
+        |body: &Captures<'_>| body[1].starts_with("Un") && ["Creation", "Update"].contains(&&body[2]);
+    BODY.captures_iter(source)
+        .filter(|body| !is_checked(body))
+        .map(|body| body.get(0).unwrap().as_str())
+        .collect()
+}
+
+#[test]
+fn every_body_of_a_service_is_a_checked_type() {
+    let (files, mut found) = (sources(&test_support::workspace().join("actors")), Vec::new());
+    assert!(!files.is_empty());
+    for file in files {
+        let source = std::fs::read_to_string(&file).unwrap();
+        found.extend(unchecked_bodies(&source).iter().map(|body| format!("{}: {body}", file.display())));
+    }
+    assert!(found.is_empty(), "use `api_types::Body`:\n{}", found.join("\n"));
+}
+
+#[test]
+fn an_unchecked_body_is_found() {
+    for (source, count) in [
+        ("note: Json<NoteCreate>,", 1),
+        ("change: edge::MergePatch<NoteUpdate>,", 1),
+        ("file: Unread<FileCreate>,", 1),
+        ("file: Unread<Creation<FileCreate>>,", 0),
+        ("note: Body<NoteCreate>) -> Result<edge::Json<Note>, ApiError> {", 0),
+    ] {
+        assert_eq!(unchecked_bodies(source).len(), count, "{source}");
+    }
 }

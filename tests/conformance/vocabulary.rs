@@ -1,7 +1,5 @@
 //! The rules for money and names, applied to every member and parameter of the documents. A new one is covered as soon as it is there.
-//! Retired words are also kept out of the names of modules and types.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! `names.rs` has the rules for shapes and for the retired words of the API; those of modules and types are here.
 
 use serde_json::{Value, json};
 
@@ -9,7 +7,7 @@ use crate::conformance::documents::documents;
 use crate::conformance::turns::sources;
 
 /// Words for totals and balances, which have a currency.
-const TOTALS: [&str; 12] = [
+const TOTALS: [&str; 11] = [
     "total",
     "balance",
     "paid",
@@ -21,28 +19,11 @@ const TOTALS: [&str; 12] = [
     "fee",
     "commission",
     "rounding",
-    "penalty",
 ];
 /// Last words of integers that are no money.
 const UNITS: [&str; 6] = ["percent", "nights", "days", "hours", "seconds", "count"];
 /// Counts that begin with one of these can be a `total`.
-const COUNTED: [&str; 2] = ["bytes", "groups"];
-
-/// Members that break a rule, because scripts and import lines outside the project have them: a name, or `Schema.name`.
-const RELIED_ON: &[&str] = &[
-    // Minor units.
-    "card_incidentals_max",
-    "FolioLineCreate.discount",
-    // The ids of the hotels of a client or a user.
-    "hotels",
-    // A reference or a name.
-    "Derivation.rate_plan",
-    "DerivationOrNull.rate_plan",
-    // Both counts and lists.
-    "rooms",
-    "groups",
-    "replicas",
-];
+const COUNTED: [&str; 1] = ["bytes"];
 
 /// Operations that create nothing with a path, or whose reply is a secret.
 const WITHOUT_LOCATION: [&str; 3] = ["createClient", "createClusterToken", "createDocument"];
@@ -66,11 +47,11 @@ struct Member<'a> {
     schema: &'a Value,
 }
 
-fn resolved<'a>(document: &'a Value, schema: &'a Value) -> &'a Value {
+pub(super) fn resolved<'a>(document: &'a Value, schema: &'a Value) -> &'a Value {
     schema["$ref"].as_str().and_then(|at| document.pointer(&at[1..])).unwrap_or(schema)
 }
 
-fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+pub(super) fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
     object.as_object().into_iter().flatten()
 }
 
@@ -89,7 +70,10 @@ fn faults_of_member(Member { name, schema, .. }: &Member<'_>) -> Vec<&'static st
     [
         (is_integer && words.iter().any(|word| TOTALS.contains(word)), "a total or a balance has a currency"),
         (is_integer && is_minor_units && !is_amount, "minor units are named `amount`, or `…_amount`"),
-        (is_money && is_amount && *name != "amount", "`…_amount` is an integer"),
+        (
+            (is_money && is_amount) || (last == "amount" && schema["type"] != "integer"),
+            "an amount is an integer",
+        ),
         (item["type"] == "number" && is_amount, "money has no fractions"),
         (is_id && last != if is_list { "ids" } else { "id" }, "an id is `…_id`, and a list of them `…_ids`"),
         (last == "ids" && !is_list, "`…_ids` is a list"),
@@ -98,7 +82,6 @@ fn faults_of_member(Member { name, schema, .. }: &Member<'_>) -> Vec<&'static st
             is_text && ["hotel", "hotels", "room_type", "rate_plan", "room"].contains(name),
             "a text is `…_id`, `…_name` or `room_number`",
         ),
-        (first == "property", "a hotel is `hotel_…`"),
         (
             ["guests", "adults"].contains(name) && schema["type"] != "integer",
             "`guests` and `adults` are numbers",
@@ -156,23 +139,10 @@ fn faults(document: &Value) -> Vec<String> {
             }
         }
     }
-    members.retain(|Member { owner, name, .. }| {
-        !RELIED_ON.contains(name) && !RELIED_ON.contains(&format!("{owner}.{name}").as_str())
-    });
-    let mut types: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for member in &members {
         found.extend(
             faults_of_member(member).iter().map(|rule| format!("{}.{}: {rule}", member.owner, member.name)),
         );
-        types.entry(member.name).or_default().extend(member.schema["type"].as_str());
-    }
-    for (name, types) in types.into_iter().filter(|(_, types)| types.contains("integer")) {
-        if types.contains("object") && name != "amount" {
-            found.push(format!("{name}: an object in one place, and an integer in another"));
-        }
-        if types.contains("array") {
-            found.push(format!("{name}: a list in one place, and a count in another; name that `…_count`"));
-        }
     }
     found
 }
@@ -186,18 +156,17 @@ fn money_has_one_form_and_each_thing_has_one_word() {
 
 #[test]
 fn a_new_member_that_breaks_a_rule_is_found() {
-    let [integer, text, list, object] =
-        ["integer", "string", "array", "object"].map(|kind| json!({"type": kind}));
-    for (members, other) in [
-        (json!({"open_amount": integer}), json!({})),
-        (json!({"deposit": {"type": "integer", "description": "In minor units."}}), json!({})),
-        (json!({"room_type": text}), json!({})),
-        (json!({"property_id": text}), json!({})),
-        (json!({"company": {"type": "string", "pattern": "^cmp_[0-7][0-9a-z]{25}$"}}), json!({})),
-        (json!({"blocks": integer}), json!({"blocks": list})),
-        (json!({"tip": integer}), json!({"tip": object})),
+    let [integer, text] = ["integer", "string"].map(|kind| json!({"type": kind}));
+    let money = json!({"type": "object", "properties": {"amount": integer, "currency": text}});
+    for members in [
+        json!({"open_amount": integer}),
+        json!({"amount": money}),
+        json!({"net_amount": text}),
+        json!({"deposit": {"type": "integer", "description": "In minor units."}}),
+        json!({"room_type": text}),
+        json!({"company": {"type": "string", "pattern": "^cmp_[0-7][0-9a-z]{25}$"}}),
     ] {
-        let schemas = json!({"New": {"properties": members}, "Other": {"properties": other}});
+        let schemas = json!({"New": {"properties": members}});
         assert_eq!(faults(&json!({"components": {"schemas": schemas}})).len(), 1, "{members}");
     }
     let body =
