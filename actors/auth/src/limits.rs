@@ -55,7 +55,7 @@ pub(crate) const REDIRECTS_MAX: usize = 10;
 pub(crate) const REDIRECT_BYTES_MAX: usize = 500;
 
 /// Length of a client's name, in characters.
-pub(crate) const NAME_CHARS_MAX: usize = 100;
+pub(crate) const NAME_CHARS_MAX: usize = contracts::auth::CLIENT_NAME_CHARS_MAX;
 
 /// Hotels to which one client can be restricted.
 pub(crate) const HOTELS_MAX: usize = 100;

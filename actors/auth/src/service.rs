@@ -8,7 +8,7 @@ use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::{ClusterKey, IdTokenKey, SigningKey};
 
-use crate::{Effect, apply, invariants, query, state};
+use crate::{Effect, apply, hotel_clients, invariants, query, state};
 
 /// The service. Opened signing keys are in the replica's memory only.
 pub struct Auth {
@@ -95,9 +95,11 @@ impl Service for Auth {
             Command::RotateKeys(_) => apply::key::rotate(turn).map(Reply::from),
             Command::WithdrawKey(request) => apply::key::withdraw(turn, &request).map(Reply::from),
             Command::CreateClient(request) => {
-                apply::create_client::create_client(turn, request).map(Reply::from)
+                apply::create_client::create_client(turn, request, None).map(Reply::from)
             }
-            Command::RevokeClient(request) => apply::revoke::client(turn, request).map(Reply::from),
+            Command::RevokeClient(request) => apply::revoke::client(turn, request, None).map(Reply::from),
+            Command::CreateHotelClient(request) => hotel_clients::create(turn, request).map(Reply::from),
+            Command::RevokeHotelClient(request) => hotel_clients::revoke(turn, request).map(Reply::from),
             Command::IssueAuthorizationCode(request) => {
                 apply::authorize::issue_code(turn, request).map(Reply::from)
             }

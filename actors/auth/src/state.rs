@@ -2,9 +2,10 @@
 
 use contracts::auth::{
     AttemptRow, ClientAuthentication, ClientKind, ClientProfile, GrantType, Refusal, SessionGrant,
+    is_for_hotel_clients,
 };
 use contracts::users::Grants;
-use domain::UserId;
+use domain::{HotelId, UserId};
 use group::{Counter, Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,14 @@ group::trees!(
 
     /// Clients by id. Revoked clients stay, so that their ids are never reused.
     pub(crate) const CLIENTS: Tree<String, Client> = Tree::new(33, "clients");
+
+    /// The clients that are not revoked, by their [hotel](Client::hotel).
+    pub(crate) const HOTEL_CLIENTS: Index<(HotelId, String)> = Index::new(
+        49,
+        "clients of hotels",
+        &CLIENTS
+            .keys(|id, client| Some((client.hotel().filter(|_| client.revoked_at.is_none())?, id.clone()))),
+    );
 
     /// Authorization codes by hash, until the code and the first access token issued for it have expired.
     pub(crate) const CODES: Tree<[u8; 32], AuthorizationCode> = Tree::new(34, "authorization codes");
@@ -150,6 +159,14 @@ impl Client {
         self.revoked_at.is_none()
             && self.grant_types.contains(&GrantType::ClientCredentials)
             && self.scopes.iter().any(|scope| scope == contracts::scope::CLUSTER_MANAGE)
+    }
+
+    /// The hotel whose managers see and revoke the client: it acts only there, in its own name, and with scopes that they can give.
+    pub fn hotel(&self) -> Option<HotelId> {
+        let [hotel] = self.hotels.as_slice() else { return None };
+        let is_of_hotel = self.grant_types == [GrantType::ClientCredentials]
+            && self.scopes.iter().all(|name| is_for_hotel_clients(name));
+        hotel.parse().ok().filter(|_| is_of_hotel)
     }
 
     /// The public properties of the client.

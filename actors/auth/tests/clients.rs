@@ -38,7 +38,7 @@ fn every_field_of_a_client_is_checked() {
             CreateClient { redirect_uris: list(&["https://a.example/", "http://a.example/"]), ..base() },
             "redirect_uris/1",
         ),
-        (CreateClient { hotels: list(&["usr_1"]), ..base() }, "hotels/0"),
+        (CreateClient { hotels: list(&["usr_1"]), ..base() }, "hotel_ids/0"),
     ];
     for (client, expected) in wrong {
         match fixture.command(&operator(), client.clone()) {
@@ -179,7 +179,7 @@ fn a_client_is_changed_by_the_rules_for_new_ones() {
             UpdateClient { grant_types: Some(vec![GrantType::ClientCredentials]), ..change("spa") },
             "grant_types",
         ),
-        (UpdateClient { hotels: Some(list(&["*", "x"])), ..change("web") }, "hotels/0"),
+        (UpdateClient { hotels: Some(list(&["*", "x"])), ..change("web") }, "hotel_ids/0"),
     ] {
         match update(request.clone()) {
             Err(Refusal::Invalid(why)) => assert_eq!(why.field(), field, "{request:?}"),

@@ -5,6 +5,7 @@ mod bench;
 mod clients;
 mod codes;
 mod devices;
+mod hotel_clients;
 mod http;
 mod keys;
 mod node;

@@ -7,13 +7,18 @@ use domain::HotelId;
 use domain::text::is_blank;
 use group::Turn;
 
-use super::audit;
+use super::client_entry;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
 use crate::{scopes, uri};
 
-pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Result<ClientProfile, Refusal> {
+/// `hotel` is the one whose security log gets the entry, if its manager creates the client.
+pub(crate) fn create_client(
+    turn: &mut Turn<'_, Auth>,
+    new: CreateClient,
+    hotel: Option<HotelId>,
+) -> Result<ClientProfile, Refusal> {
     check(&new).map_err(Refusal::Invalid)?;
     let mut client = Client {
         name: new.name,
@@ -44,7 +49,8 @@ pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Res
     let random = turn.fresh_random();
     let id = new.id.unwrap_or_else(|| format!("cli_{random:032x}"));
     turn.put(&CLIENTS, &id, &client);
-    audit(turn, SecurityKind::ClientCreated, Some(&id));
+    let entry = client_entry(turn, SecurityKind::ClientCreated, &id, hotel);
+    turn.audit(entry.key(), entry);
     Ok(client.profile(&id, turn.now()))
 }
 

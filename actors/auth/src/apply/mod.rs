@@ -17,7 +17,7 @@ pub(crate) mod update_client;
 use contracts::auth::{ClientAuthentication, InvalidGrant, Refusal, UI_CLIENT};
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::users::Grants;
-use domain::UserId;
+use domain::{HotelId, UserId};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -76,17 +76,20 @@ fn audit(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: Option<&str>)
     turn.audit(entry.key(), entry);
 }
 
-/// Adds the caller's revocation of a client to the security log. It gives no rights, so any sign-in will do.
-fn record_client(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: &str) {
-    record(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()), client_id);
+/// The security log's entry about the caller's action on a client.
+fn client_entry(
+    turn: &Turn<'_, Auth>,
+    kind: SecurityKind,
+    client_id: &str,
+    hotel: Option<HotelId>,
+) -> RecordSecurityEntry {
+    let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
+    RecordSecurityEntry { client_id: Some(client_id.to_owned()), hotel, ..entry }
 }
 
 /// Adds an action of a user at a client to the security log.
 fn record_user(turn: &mut Turn<'_, Auth>, kind: SecurityKind, user: UserId, client_id: &str) {
-    record(turn, RecordSecurityEntry::by_user(kind, user, turn.now()), client_id);
-}
-
-fn record(turn: &mut Turn<'_, Auth>, entry: RecordSecurityEntry, client_id: &str) {
+    let entry = RecordSecurityEntry::by_user(kind, user, turn.now());
     let entry = RecordSecurityEntry { client_id: Some(client_id.to_owned()), ..entry };
     turn.emit(entry.key(), entry);
 }

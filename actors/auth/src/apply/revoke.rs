@@ -6,10 +6,11 @@ use contracts::auth::{
 };
 use contracts::events::{EndAccess, SecurityKind, Viewer};
 use contracts::users::WithdrawInvitations;
+use domain::HotelId;
 use group::Turn;
 use protocol::{Principal, codec};
 
-use super::{authenticated_client, is_last_operator, record_client, revoke, session};
+use super::{authenticated_client, client_entry, is_last_operator, revoke, session};
 use crate::limits::{REVOCATION_SECS, SESSIONS_PER_USER_MAX};
 use crate::service::Auth;
 use crate::state::{
@@ -46,7 +47,12 @@ pub(crate) fn access_token(turn: &mut Turn<'_, Auth>, request: RevokeAccessToken
 }
 
 /// Revokes a client, but not the caller's own and not the last one that can operate the cluster. Its webhook endpoints are deleted. Its sessions cannot be refreshed, and they are removed when they expire.
-pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result<ClientProfile, Refusal> {
+/// `hotel` is the one whose security log gets the entry, if its manager revokes the client.
+pub(crate) fn client(
+    turn: &mut Turn<'_, Auth>,
+    request: RevokeClient,
+    hotel: Option<HotelId>,
+) -> Result<ClientProfile, Refusal> {
     let id = request.client_id;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
     if request.expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {
@@ -64,7 +70,9 @@ pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result
         let until = turn.now().plus_secs(REVOCATION_SECS);
         revoke(turn, revoked::CLIENT, id.clone(), 0, until);
         announce_rights(turn, &id, None);
-        record_client(turn, SecurityKind::ClientRevoked, &id);
+        // A revocation gives no rights, so any sign-in will do.
+        let entry = client_entry(turn, SecurityKind::ClientRevoked, &id, hotel);
+        turn.emit(entry.key(), entry);
     }
     Ok(client.profile(&id, turn.now()))
 }

@@ -28,6 +28,9 @@ pub(crate) fn answer(
             Ok(client.profile(&request.client_id, view.now()).into())
         }
         Query::ListClients(request) => Ok(lists::clients(view, &request).into()),
+        Query::ListHotelClients(request) => {
+            crate::hotel_clients::list(view, caller, request.hotel).map(Answer::from)
+        }
         Query::IssueServiceToken(request) => sign::service_token(auth, view, request).map(Answer::from),
         Query::IssueClientToken(request) => sign::client_token(auth, view, request).map(Answer::from),
         Query::IssueIdToken(request) => id_token::issue(auth, view, request).map(Answer::from),

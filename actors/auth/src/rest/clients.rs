@@ -6,15 +6,16 @@ use contracts::auth::{
     ClientKind, ClientProfile, CreateClient, GetClient, GrantType, InvalidRedirect, ListClients, Refusal,
     RevokeClient, RotateClientSecret, UpdateClient, client_secret_hash,
 };
-use domain::HotelId;
 use edge::{
-    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, OptionalJson, Page, Problem,
-    ProblemType, Secret, Unchecked, WithETag, problem_types,
+    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, ProblemType, Secret,
+    Unchecked, WithETag, problem_types,
 };
 use group::Client;
 use input::{Code, Faults, Input, List, Text};
+use language::Locale;
 use poem_openapi::{Object, OpenApi, param};
 use protocol::Timestamp;
+use wording::Worded;
 
 use super::Tag;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
@@ -67,7 +68,7 @@ pub struct ClientInput {
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
     /// and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
     /// these hotels only.
-    #[input(List<Text<0, 30>, 0, HOTELS_MAX>, sparse)]
+    #[input(List<Text<0, 30>, 0, HOTELS_MAX>, name = "hotel_ids", sparse)]
     pub hotels: Vec<String>,
 }
 
@@ -81,14 +82,7 @@ impl ClientInput {
                 faults.require(&format!("redirect_uris/{index}"), false, redirect_code(why));
             }
         }
-        for (index, hotel) in self.hotels.iter().enumerate() {
-            let (is_valid, code) = if hotel == contracts::ALL_HOTELS {
-                (self.hotels.len() == 1, Code::new("all-hotels-and-others"))
-            } else {
-                (hotel.parse::<HotelId>().is_ok(), Code::new("not-a-hotel-id"))
-            };
-            faults.require(&format!("hotels/{index}"), is_valid, code);
-        }
+        contracts::users::check_hotel_ids(&self.hotels, faults);
     }
 }
 
@@ -120,7 +114,7 @@ pub struct ClientBody {
     /// Redirect URIs, compared exactly.
     pub redirect_uris: Vec<String>,
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
-    pub hotels: Vec<String>,
+    pub hotel_ids: Vec<String>,
     /// When the client was created.
     pub created_at: Instant,
     /// When the client was revoked.
@@ -130,13 +124,12 @@ pub struct ClientBody {
 }
 
 /// A rotation of a client's secret.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "OAuthClientRotateSecret")]
+#[derive(input::Input)]
+#[input(name = "OAuthClientRotateSecret")]
 pub struct SecretRotation {
-    /// How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day). Use 0 if
-    /// the previous secret may be known to others.
-    #[oai(validator(minimum(value = "0"), maximum(value = "2592000")))]
-    pub overlap_secs: Option<u32>,
+    /// How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
+    #[input(input::Int<0, { crate::limits::SECRET_OVERLAP_SECS_MAX as i64 }>, default = OVERLAP_SECS)]
+    pub overlap_seconds: u32,
 }
 
 /// A created client.
@@ -243,7 +236,7 @@ impl Clients {
             redirect_uris: change.sent("redirect_uris", new.redirect_uris),
             scopes: change.sent("scope", new.scope.split_ascii_whitespace().map(str::to_owned).collect()),
             grant_types: change.sent("grant_types", new.grant_types),
-            hotels: change.sent("hotels", new.hotels),
+            hotels: change.sent("hotel_ids", new.hotels),
             expected_version: edge::expected_version(if_match.0.as_ref())?,
         };
         let changed = self.client.call(&caller.call(), request).await;
@@ -262,14 +255,14 @@ impl Clients {
         #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
-        body: OptionalJson<SecretRotation>,
+        body: api_types::OptionalBody<SecretRotation>,
     ) -> Result<Secret<MadeClient>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let secret = random_secret("sec_");
         let request = RotateClientSecret {
             client_id: client_id.0,
             secret_hash: client_secret_hash(&secret),
-            overlap_secs: body.0.and_then(|body| body.overlap_secs).unwrap_or(OVERLAP_SECS),
+            overlap_secs: body.0.overlap_seconds,
             expect,
         };
         let rotated = self.client.call(&caller.call(), request).await;
@@ -308,7 +301,7 @@ impl From<ClientProfile> for ClientBody {
             scope: profile.scopes.join(" "),
             grant_types: profile.grant_types.into_iter().map(Schema::from).collect(),
             redirect_uris: profile.redirect_uris,
-            hotels: profile.hotels,
+            hotel_ids: profile.hotels,
             created_at: profile.created_at.into(),
             revoked_at: profile.revoked_at.map(Into::into),
             previous_secret_expires_at: profile.overlap_until.map(Into::into),
@@ -360,6 +353,10 @@ pub(super) fn problem(refusal: Refusal) -> Problem {
         Refusal::LastOperator => Problem::new(&LAST_OPERATOR).detail(
             "Create another client with the scope cluster:manage and the grant type client_credentials first.",
         ),
+        Refusal::NotYourHotel | Refusal::MissingScope(_) => {
+            Problem::new(&problem_types::FORBIDDEN).detail(refusal.words(Locale::DEFAULT))
+        }
+        Refusal::TooManyClients => Problem::new(&problem_types::CONFLICT).detail(refusal.words(Locale::DEFAULT)),
         Refusal::TooManyAttempts(secs) => Problem::new(&problem_types::RATE_LIMITED).retry_after(secs),
         Refusal::NoKey => Problem::new(&problem_types::UNAVAILABLE).retry_after(1),
     }

@@ -104,6 +104,9 @@ impl From<Refusal> for OAuthError {
             | Refusal::NoSecret
             | Refusal::OwnClient
             | Refusal::LastOperator
+            | Refusal::NotYourHotel
+            | Refusal::MissingScope(_)
+            | Refusal::TooManyClients
             | Refusal::ClientChanged
             | Refusal::NotAUser
             | Refusal::TooManyAttempts(_)

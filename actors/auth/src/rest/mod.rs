@@ -11,6 +11,7 @@ mod device;
 mod discovery;
 mod error;
 mod form;
+mod hotel_clients;
 mod keys;
 mod own_sessions;
 mod pages;
@@ -40,7 +41,7 @@ use crate::credentials::half;
 enum Tag {
     /// OAuth 2 endpoints
     OAuth,
-    /// OAuth clients, for operators
+    /// OAuth clients, for operators and for the managers of hotels
     Clients,
     /// Signing keys, for operators
     Keys,
@@ -111,6 +112,7 @@ pub fn api(dependencies: Dependencies) -> impl OpenApi + use<> {
         discovery::Discovery { context },
         user_info::UserInfoEndpoint { client: client.clone() },
         clients::Clients { client: client.clone(), cursors: cursors.clone() },
+        hotel_clients::HotelClients { client: client.clone(), cursors: cursors.clone() },
         keys::Keys { client: client.clone(), cursors: cursors.clone() },
         own_sessions::Sessions { client, cursors },
     )

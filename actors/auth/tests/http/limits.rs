@@ -93,13 +93,13 @@ async fn secrets_are_rotated_with_an_overlap() {
         assert_eq!(web.post_basic("/oauth/token", who, &CREDENTIALS).await.status, StatusCode::OK, "{who}");
     }
     // A node does the same for the administrator who has lost the secret.
-    let recovered = rotate(&svc("node"), "web", r#"{"overlap_secs":0}"#).await;
+    let recovered = rotate(&svc("node"), "web", r#"{"overlap_seconds":0}"#).await;
     let newest = format!("web:{}", recovered.text("client_secret"));
     for (who, status) in [(new.as_str(), 401), ("web:sec_web", 401), (newest.as_str(), 200)] {
         assert_eq!(web.post_basic("/oauth/token", who, &CREDENTIALS).await.status.as_u16(), status, "{who}");
     }
     for (id, body, status) in
-        [("nobody", "{}", 404), ("web", r#"{"overlap_secs":2592001}"#, 400), ("web", "[]", 400)]
+        [("nobody", "{}", 404), ("web", r#"{"overlap_seconds":2592001}"#, 400), ("web", "[]", 400)]
     {
         assert_eq!(rotate(&operator(), id, body).await.status.as_u16(), status, "{id} {body}");
     }

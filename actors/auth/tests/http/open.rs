@@ -80,15 +80,15 @@ async fn operators_create_list_and_revoke_clients() {
         assert_eq!(got.json()["errors"][0]["pointer"], pointer, "{body}: {}", got.body);
     }
     let body =
-        r#"{"name":"","scope":"root","redirect_uris":["http://a.example/","back"],"hotels":["*","river"]}"#;
+        r#"{"name":"","scope":"root","redirect_uris":["http://a.example/","back"],"hotel_ids":["*","river"]}"#;
     let got = web.as_caller(&operator(), Method::POST, "/v1/clients", body).await;
     for (pointer, code) in [
         ("/name", "missing"),
         ("/scope", "unknown-scope"),
         ("/redirect_uris/0", "redirect-not-https"),
         ("/redirect_uris/1", "url-not-absolute"),
-        ("/hotels/0", "all-hotels-and-others"),
-        ("/hotels/1", "not-a-hotel-id"),
+        ("/hotel_ids/0", "all-hotels-and-others"),
+        ("/hotel_ids/1", "not-a-hotel-id"),
     ] {
         let problem = got.json();
         let mut errors = problem["errors"].as_array().expect("a list").iter();

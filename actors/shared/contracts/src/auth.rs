@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 mod attempt;
 mod client;
 mod device;
+mod hotel_client;
 mod invalid;
 mod key;
 mod own_sessions;
@@ -36,6 +37,10 @@ pub use client::{
 pub use device::{
     AuthorizationPending, DecideDeviceAuthorization, DevicePollReply, GetDeviceAuthorization, PendingDevice,
     PollDeviceAuthorization, StartDeviceAuthorization, StartedDeviceAuthorization,
+};
+pub use hotel_client::{
+    CLIENT_NAME_CHARS_MAX, CreateHotelClient, HOTEL_CLIENTS_MAX, ListHotelClients, NewHotelClient,
+    RevokeHotelClient, is_for_hotel_clients,
 };
 pub use invalid::{InvalidField, InvalidGrant, InvalidRedirect};
 pub use key::{
@@ -132,6 +137,15 @@ pub enum Refusal {
     /// The caller is a client or a service, not a user.
     #[error("only a user can do this")]
     NotAUser,
+    /// The caller's token does not name the hotel.
+    #[error("this is not one of the caller's hotels")]
+    NotYourHotel,
+    /// The caller lacks this scope at the hotel, or cannot pass it on.
+    #[error("this needs the scope {0} at the hotel")]
+    MissingScope(String),
+    /// The hotel has [`HOTEL_CLIENTS_MAX`] clients.
+    #[error("the hotel has too many clients")]
+    TooManyClients,
 }
 
 protocol::contract! {
@@ -167,6 +181,8 @@ protocol::contract! {
         StartBrowserSession,
         EndOwnSessions,
         PutSealed,
+        CreateHotelClient,
+        RevokeHotelClient,
     }
 
     /// Replies to commands, stored by position.
@@ -201,6 +217,7 @@ protocol::contract! {
         ListIdTokenKeys,
         IssueIdToken,
         GetSealed,
+        ListHotelClients,
     }
 
     /// Replies to queries.
@@ -218,6 +235,7 @@ protocol::contract! {
         BrowserSession(Option<BrowserSession>),
         IdToken(IdToken),
         Sealed(Option<SealedValue>),
+        HotelClients(Vec<ClientProfile>),
     }
 }
 

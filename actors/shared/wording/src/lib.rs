@@ -3,6 +3,7 @@
 //! Messages in `common.ftl` and `refusals.ftl` can be shown to guests, and are in all languages. Those in `hints.ftl` are for
 //! developers, in English. The others are in the languages of staff.
 
+mod auth;
 mod channels;
 mod companies;
 mod payments;
@@ -133,12 +134,5 @@ pub fn for_developers(refusal: &impl Coded) -> String {
         format!("{text} {}", message(locale, &hint, &code))
     } else {
         text
-    }
-}
-
-/// Pages explain the refusals of `auth` that a user can cause. Its own sentences are the error descriptions of OAuth.
-impl Coded for contracts::auth::Refusal {
-    fn code(&self, _: Locale) -> Code {
-        Code::new("refused-other")
     }
 }

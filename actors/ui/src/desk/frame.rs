@@ -59,6 +59,7 @@ pub(super) enum Section {
     Hotel,
     Reviews,
     Staff,
+    Clients,
     Privacy,
     Security,
     /// A page that is not in the navigation.

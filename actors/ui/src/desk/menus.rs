@@ -79,6 +79,7 @@ pub(super) fn of_bar(desk: &Desk) -> Vec<BarMenu> {
             entry("reviews", "desk-reviews", "", true),
             entry("hotel", "desk-hotel", "h", true),
             entry("staff", "desk-staff", "", true),
+            entry("clients", "desk-clients", "", true),
             entry("privacy", "desk-privacy", "", true),
             entry("security", "desk-security", "", true),
         ]

@@ -50,7 +50,7 @@ struct LogRow {
     /// The query that lists this person's actions.
     of_person: String,
     action: String,
-    /// The colleague and the role that it concerns, or the number of people.
+    /// The colleague and the role or the client that it concerns, or the number of people.
     details: Vec<String>,
     /// The number and the address of its booking.
     booking: Option<(String, String)>,
@@ -73,6 +73,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         found.entries.iter().filter_map(|entry| Some(entry.action.user?.to_string())).collect();
     let mut people: Vec<&str> =
         found.entries.iter().filter_map(|entry| entry.action.actor.as_deref()).collect();
+    people.extend(found.entries.iter().filter_map(|entry| entry.action.client_id.as_deref()));
     // Not the filter's id: anybody can type that of a client that has nothing to do with this hotel.
     let clients = client_names(&context, people.clone()).await?;
     people.extend(concerned.iter().map(String::as_str).chain(by.as_deref()));
@@ -92,7 +93,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             person: name(actor),
             of_person: query(actor),
             action: words(locale, action.kind).unwrap_or_else(|| action.kind.as_str().to_owned()),
-            details: details(locale, action, *count, &authors),
+            details: details(locale, action, *count, &authors)
+                .into_iter()
+                .chain(action.client_id.as_deref().map(name))
+                .collect(),
             booking: action.reservation().map(link),
             amount: action.money().map(|amount| format::money(locale, amount)),
         }

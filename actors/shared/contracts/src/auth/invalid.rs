@@ -100,9 +100,9 @@ impl InvalidField {
             Self::NoGrantTypes | Self::PublicWithCredentials | Self::RefreshTokenAlone => "grant_types",
             Self::TooManyRedirects { .. } | Self::NoRedirects => "redirect_uris",
             Self::Redirect { at, .. } => return format!("redirect_uris/{at}"),
-            Self::TooManyHotels { .. } => "hotels",
-            Self::AllHotelsAndOthers { at } | Self::HotelId { at } => return format!("hotels/{at}"),
-            Self::Overlap { .. } => "overlap_secs",
+            Self::TooManyHotels { .. } => "hotel_ids",
+            Self::AllHotelsAndOthers { at } | Self::HotelId { at } => return format!("hotel_ids/{at}"),
+            Self::Overlap { .. } => "overlap_seconds",
             Self::OnBehalfOf => "on_behalf_of",
         };
         name.to_owned()

@@ -49,3 +49,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Rechnungen ohne Zertifizi
 desk-security-kind-bank-details-changed = Bankverbindung geändert
 desk-security-kind-stripe-account-changed = Stripe-Konto geändert
 desk-security-kind-channel-connection-changed = Channel-Manager verbunden oder getrennt
+desk-security-kind-client-created = API-Client angelegt
+desk-security-kind-client-revoked = API-Client widerrufen

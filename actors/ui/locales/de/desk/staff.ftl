@@ -73,3 +73,27 @@ desk-copy-or-erase = Daten dieses Gastes kopieren oder löschen
 desk-kept-amounts = Reisedaten, Zimmer, Beträge und Belegnummern, ohne den Gast
 desk-kept-backups = Kopien in früheren Sicherungen, bis diese gelöscht werden
 
+
+desk-clients = API-Clients
+desk-clients-active = Aktive Clients
+desk-clients-none = Noch hat kein Programm Zugriff. Legen Sie für jedes Programm, das mit Ihrem Hotel arbeitet, einen Client an, etwa für eine Kasse oder die Buchhaltung.
+desk-clients-new = Neuer Client
+desk-clients-name-hint = Ihre Protokolle zeigen seine Aktionen unter diesem Namen.
+desk-clients-purpose = Zweck
+desk-clients-more = Weitere Berechtigungen
+desk-clients-hint = Der Client hat nur auf dieses Hotel Zugriff. Er funktioniert weiter, wenn Sie das Hotel verlassen.
+desk-clients-create = Client anlegen
+desk-clients-till = Kasse
+desk-clients-accounting = Buchhaltung
+desk-clients-locks = Türschlösser
+desk-clients-channel = Channel-Manager
+desk-clients-pricing = Preisgestaltung
+desk-clients-housekeeping = Housekeeping
+desk-clients-created = Zugangsdaten für { $name }
+desk-clients-shown-once = Kopieren Sie das Secret jetzt: Es wird nur einmal angezeigt. Geht es verloren, widerrufen Sie diesen Client und legen Sie einen neuen an.
+desk-clients-server = Serveradresse
+desk-clients-id = Client-ID
+desk-clients-secret = Client-Secret
+desk-clients-revoke-text = Das Programm verliert seinen Zugriff binnen Sekunden. Das lässt sich nicht rückgängig machen.
+desk-clients-revoke = { $name } widerrufen
+desk-clients-revoked = { $name } wurde widerrufen.

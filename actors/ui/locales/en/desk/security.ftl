@@ -51,3 +51,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Invoices turned on withou
 desk-security-kind-bank-details-changed = Bank details changed
 desk-security-kind-stripe-account-changed = Stripe account changed
 desk-security-kind-channel-connection-changed = Channel manager connected or disconnected
+desk-security-kind-client-created = API client created
+desk-security-kind-client-revoked = API client revoked

@@ -73,3 +73,27 @@ desk-copy-or-erase = Copy or erase this guest’s data
 desk-kept-amounts = Dates, rooms, amounts and document numbers, without the guest
 desk-kept-backups = Copies in earlier backups, until these are deleted
 
+
+desk-clients = API clients
+desk-clients-active = Active clients
+desk-clients-none = No program has access yet. Create a client for each one that works with your hotel, such as a till or your accountant’s software.
+desk-clients-new = New client
+desk-clients-name-hint = Your logs show its actions under this name.
+desk-clients-purpose = Purpose
+desk-clients-more = Other permissions
+desk-clients-hint = The client has access to this hotel only. It keeps working if you leave the hotel.
+desk-clients-create = Create client
+desk-clients-till = Till
+desk-clients-accounting = Accounting
+desk-clients-locks = Door locks
+desk-clients-channel = Channel manager
+desk-clients-pricing = Pricing
+desk-clients-housekeeping = Housekeeping
+desk-clients-created = Credentials for { $name }
+desk-clients-shown-once = Copy the secret now: it is shown only once. If it is lost, revoke this client and create another.
+desk-clients-server = Server address
+desk-clients-id = Client ID
+desk-clients-secret = Client secret
+desk-clients-revoke-text = The program loses its access within seconds. This cannot be undone.
+desk-clients-revoke = Revoke { $name }
+desk-clients-revoked = { $name } is revoked.

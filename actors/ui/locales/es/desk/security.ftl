@@ -48,3 +48,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Facturas activadas sin ce
 desk-security-kind-bank-details-changed = Datos bancarios cambiados
 desk-security-kind-stripe-account-changed = Cuenta de Stripe cambiada
 desk-security-kind-channel-connection-changed = Channel manager conectado o desconectado
+desk-security-kind-client-created = Cliente API creado
+desk-security-kind-client-revoked = Cliente API revocado

@@ -48,3 +48,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Factures activées sans c
 desk-security-kind-bank-details-changed = Coordonnées bancaires modifiées
 desk-security-kind-stripe-account-changed = Compte Stripe modifié
 desk-security-kind-channel-connection-changed = Channel manager connecté ou déconnecté
+desk-security-kind-client-created = Client API créé
+desk-security-kind-client-revoked = Client API révoqué

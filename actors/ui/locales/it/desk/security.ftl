@@ -47,3 +47,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Fatture attivate senza ce
 desk-security-kind-bank-details-changed = Coordinate bancarie modificate
 desk-security-kind-stripe-account-changed = Account Stripe modificato
 desk-security-kind-channel-connection-changed = Channel manager collegato o scollegato
+desk-security-kind-client-created = Client API creato
+desk-security-kind-client-revoked = Client API revocato

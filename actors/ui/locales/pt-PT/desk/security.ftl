@@ -48,3 +48,5 @@ desk-security-kind-uncertified-invoices-acknowledged = Faturas ativadas sem cert
 desk-security-kind-bank-details-changed = Dados bancários alterados
 desk-security-kind-stripe-account-changed = Conta Stripe alterada
 desk-security-kind-channel-connection-changed = Channel manager ligado ou desligado
+desk-security-kind-client-created = Cliente da API criado
+desk-security-kind-client-revoked = Cliente da API revogado

@@ -1,0 +1,70 @@
+//! The clients that a hotel's managers create, list and revoke. See [`Client::hotel`] for which those are.
+
+use contracts::auth::{
+    ClientKind, ClientProfile, CreateClient, CreateHotelClient, GrantType, HOTEL_CLIENTS_MAX, NewHotelClient,
+    Refusal, RevokeClient, RevokeHotelClient, is_for_hotel_clients,
+};
+use contracts::{role_at, scope, staff_may};
+use domain::HotelId;
+use group::{Turn, View};
+use protocol::Principal;
+
+use crate::apply;
+use crate::service::Auth;
+use crate::state::{CLIENTS, Client, HOTEL_CLIENTS};
+
+pub(crate) fn create(
+    turn: &mut Turn<'_, Auth>,
+    request: CreateHotelClient,
+) -> Result<ClientProfile, Refusal> {
+    let CreateHotelClient { hotel, client: NewHotelClient { name, scopes }, secret_hash } = request;
+    require(turn.caller(), hotel, scope::STAFF_WRITE)?;
+    let is_withheld = |name: &&String| !is_for_hotel_clients(name) || !staff_may(turn.caller(), hotel, name);
+    if let Some(name) = scopes.iter().find(is_withheld) {
+        return Err(Refusal::MissingScope(name.clone()));
+    }
+    if turn.scan(&HOTEL_CLIENTS, &(hotel,), HOTEL_CLIENTS_MAX).len() == HOTEL_CLIENTS_MAX {
+        return Err(Refusal::TooManyClients);
+    }
+    let new = CreateClient {
+        id: None,
+        name,
+        kind: ClientKind::Confidential,
+        secret_hash: Some(secret_hash),
+        redirect_uris: Vec::new(),
+        scopes,
+        grant_types: vec![GrantType::ClientCredentials],
+        hotels: vec![hotel.to_string()],
+    };
+    apply::create_client::create_client(turn, new, Some(hotel))
+}
+
+pub(crate) fn revoke(
+    turn: &mut Turn<'_, Auth>,
+    request: RevokeHotelClient,
+) -> Result<ClientProfile, Refusal> {
+    let RevokeHotelClient { hotel, client_id } = request;
+    require(turn.caller(), hotel, scope::STAFF_WRITE)?;
+    if turn.get(&CLIENTS, &client_id).as_ref().and_then(Client::hotel) != Some(hotel) {
+        return Err(Refusal::NoSuchClient);
+    }
+    apply::revoke::client(turn, RevokeClient { client_id, expect: None }, Some(hotel))
+}
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    hotel: HotelId,
+) -> Result<Vec<ClientProfile>, Refusal> {
+    require(caller, hotel, scope::STAFF_READ)?;
+    let read =
+        |((_, id), ()): ((HotelId, String), ())| Some(view.get(&CLIENTS, &id)?.profile(&id, view.now()));
+    let mut clients: Vec<_> = view.scan(&HOTEL_CLIENTS, &(hotel,)).filter_map(read).collect();
+    clients.sort_by_key(|client| client.created_at);
+    Ok(clients)
+}
+
+fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
+    role_at(caller, hotel).ok_or(Refusal::NotYourHotel)?;
+    staff_may(caller, hotel, scope).then_some(()).ok_or_else(|| Refusal::MissingScope(scope.to_owned()))
+}

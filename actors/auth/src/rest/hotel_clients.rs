@@ -1,0 +1,83 @@
+//! The OAuth clients of one hotel, for its managers.
+
+use api_types::{Body, id_in_path, scope};
+use contracts::auth::{ListHotelClients, NewHotelClient, RevokeHotelClient};
+use edge::{ApiError, Cursors, Json, NoContent, OptionalLimit, Page, Paging, Secret, SignedIn};
+use group::Client;
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Path, Query};
+
+use super::Tag;
+use super::clients::{ClientBody, MadeClient, problem};
+
+pub(super) struct HotelClients {
+    pub client: Client,
+    pub cursors: Cursors,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Clients")]
+impl HotelClients {
+    /// Create a client for a hotel
+    ///
+    /// It gets tokens with `client_credentials`, and has its scopes at this hotel only. Your token must have each of them. The response
+    /// contains the secret, which cannot be read again. A hotel has at most 50 clients.
+    #[oai(path = "/hotels/:hotel_id/clients", method = "post", operation_id = "createHotelClient")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        new: Body<NewHotelClient>,
+    ) -> Result<Secret<MadeClient>, ApiError> {
+        let created =
+            use_cases::clients::create(&self.client, &caller.call(), id_in_path(&hotel_id)?, new.0).await;
+        let (client, secret) = created.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(Secret(MadeClient {
+            client_id: client.id.clone(),
+            client_secret: Some(secret),
+            client: client.into(),
+        }))
+    }
+
+    /// List the clients of a hotel
+    ///
+    /// The oldest first, without those that are revoked. A client that an operator has created is listed if it works for this hotel alone,
+    /// with scopes that a manager can give.
+    #[oai(path = "/hotels/:hotel_id/clients", method = "get", operation_id = "listHotelClients")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        limit: Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<ClientBody>>, ApiError> {
+        let found =
+            self.client.call(&caller.call(), ListHotelClients { hotel: id_in_path(&hotel_id)? }).await;
+        let found = found.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(Json(
+            paging.page(&self.cursors, limit.0, found, |client| client.id.clone())?.map(ClientBody::from),
+        ))
+    }
+
+    /// Revoke a client of a hotel
+    ///
+    /// This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are deleted.
+    #[oai(
+        path = "/hotels/:hotel_id/clients/:client_id",
+        method = "delete",
+        operation_id = "revokeHotelClient"
+    )]
+    async fn revoke(
+        &self,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The client's id
+        client_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let request = RevokeHotelClient { hotel: id_in_path(&hotel_id)?, client_id: client_id.0 };
+        let revoked = self.client.call(&caller.call(), request).await;
+        revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
+    }
+}
