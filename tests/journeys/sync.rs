@@ -24,7 +24,7 @@ async fn all(caller: &Caller, path: &str) -> Vec<Value> {
 }
 
 fn keyed(item: Value) -> (String, Value) {
-    let of_line = || format!("{}/{}", text(&item["reservation_id"]), item["number"]);
+    let of_line = || format!("{}/{}", text(&item["reservation_id"]), item["line_number"]);
     (item["id"].as_str().map_or_else(of_line, str::to_owned), item)
 }
 
@@ -72,7 +72,8 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     let offer = async |start| partner.offer(&river, &Stay::from_day(start, 2), "Flexible").await;
     let online = partner.hold(&offer(30).await, "ann@guest.example").await;
     let card = partner.settled(partner.pay(&online, "pm_card_visa").await).await;
-    let by_phone = json!({"offer": offer(40).await, "guest": {"name": "Bob Desk"}, "payment": "at_hotel"});
+    let by_phone =
+        json!({"offer": offer(40).await, "guest": {"name": "Bob Desk"}, "payment_mode": "at_hotel"});
     let desk = staff.post(&format!("{base}/reservations"), &by_phone).await.expect(201).json();
     let deliver = async |id: &str, revision, status: &str, nights| {
         let booking = portal_booking(room_type, revision, status, nights);
@@ -129,16 +130,22 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     let transfer =
         json!({"reservation_id": desk["id"], "payment_method": "bank_transfer", "invoice_id": right["id"]});
     let transfer = staff.settled(staff.post("/v1/payments", &transfer).await.expect(201).json()).await;
-    assert_eq!(json!([transfer["method"], transfer["invoice_id"]]), json!(["bank_transfer", right["id"]]));
-    assert_eq!(json!([card["method"], card["method_name"]]), json!(["card", "Visa •••• 4242"]));
+    assert_eq!(
+        json!([transfer["payment_method"], transfer["invoice_id"]]),
+        json!(["bank_transfer", right["id"]])
+    );
+    assert_eq!(
+        json!([card["payment_method"], card["payment_method_name"]]),
+        json!(["card", "Visa •••• 4242"])
+    );
     assert!(text(&card["bank_reference"]).starts_with("pi_"), "{card}");
     server.wait_until_outboxes_empty().await;
 
     let members = [
-        "status check_in check_out rooms total paid balance updated_at",
-        "status reservation_id amount refunded method invoice_id bank_reference",
-        "number kind reservation_id issued_on total paid open folio_lines cancels_id credit_note_id updated_at",
-        "kind date amount net_amount payment_id reverses",
+        "status check_in check_out rooms total paid balance test updated_at",
+        "status reservation_id amount currency refunded payment_method invoice_id bank_reference",
+        "number kind reservation_id issued_on total paid open folio_line_numbers cancels_id credit_note_id test updated_at",
+        "kind date amount net_amount payment_id reverses_line_number",
     ];
     let (mut shown, mut changed) = (Vec::new(), Vec::new());
     for (((kind, caller, list), mut copy), members) in lists.iter().zip(copies).zip(members) {
@@ -166,7 +173,7 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     for (id, reservation) in &shown[0] {
         let folio = reader.get(&path(reservation, "folio")).await.expect(200).json();
         let lines = folio["lines"].as_array().unwrap();
-        let listed = |line: &Value| &shown[3][&format!("{id}/{}", line["number"])];
+        let listed = |line: &Value| &shown[3][&format!("{id}/{}", line["line_number"])];
         assert!(lines.iter().all(|line| listed(line)["amount"] == line["amount"]), "{folio}");
     }
     let night = all(&books, &format!("{base}/folio-lines?from={0}&to={0}&", day(40))).await;
@@ -190,5 +197,70 @@ async fn reservations_payments_and_invoices_are_rebuilt_from_the_feed_and_from_t
     books.get(&format!("/v1/events?hotel_id={}", server.hotel_id("attic").await)).await.expect(403);
     let endpoint = json!({"url": "https://books.example/hooks", "email": "ops@books.example", "event_types": ["reservation.confirmed"]});
     books.post("/v1/webhook-endpoints", &endpoint).await.expect(403);
+    server.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn a_copy_of_guests_companies_and_blocks_follows_changes_merges_and_erasures() {
+    let server = TestServer::open().await;
+    let (river, admin) = (server.hotel_id("river").await, server.admin().await);
+    let base = format!("/v1/hotels/{river}");
+    let add =
+        async |list: &str, new: Value| admin.post(&format!("{base}/{list}"), &new).await.expect(201).json();
+    let plan = admin.get(&base).await.expect(200).json()["room_types"][0]["rate_plans"][0]["id"].clone();
+    let company = |name: &str| json!({"name": name, "address": "Rynek 1", "city": "Kraków", "country": "PL"});
+    let block = |name: &str, start| {
+        let rooms =
+            json!({"rate_plan_id": plan, "check_in": day(start), "check_out": day(start + 2), "count": 1});
+        json!({"name": name, "status": "definite", "cut_off": day(start - 5), "allotments": [rooms]})
+    };
+    let mut guests = Vec::new();
+    for name in ["ann", "twin", "gone", "idle"] {
+        guests.push(add("guests", json!({"name": name, "email": format!("{name}@guest.example")})).await);
+    }
+    add("companies", company("Idle")).await;
+    add("blocks", block("Idle", 40)).await;
+    let wedding = add("blocks", block("Wedding", 50)).await;
+    let partner = server.booker().await;
+    let book = async |start| {
+        let offer = partner.offer(&river, &Stay::from_day(start, 2), "Flexible").await;
+        add("reservations", json!({"offer": offer, "guest": {"name": "Bob Desk"}, "payment": "at_hotel"}))
+            .await
+    };
+    book(20).await;
+    server.wait_until_outboxes_empty().await;
+    let lists = ["guests", "companies", "blocks", "reservations"];
+    let read = async |list: &str, query: &str| all(&admin, &format!("{base}/{list}?{query}")).await;
+    let mut copies = Vec::new();
+    for list in lists {
+        copies.push(read(list, "").await.into_iter().map(keyed).collect::<Replica>());
+    }
+
+    let since =
+        format!("updated_since={}&", escaped(text(&add("companies", company("New")).await["updated_at"])));
+    let merge = format!("{base}/guests/{}/merge", text(&guests[0]["id"]));
+    admin.post(&merge, &json!({"duplicate_id": guests[1]["id"]})).await.expect(200);
+    server.operate(&["privacy", "erase", "gone@guest.example"]).done();
+    let query = format!("{}&block_id={}", Stay::from_day(50, 2).query(), text(&wedding["id"]));
+    let offer =
+        admin.get(&format!("{base}/offers?{query}")).await.expect(200).json()["items"][0]["offer"].clone();
+    add("reservations", json!({"offer": offer, "guest": {"name": "Cy Block"}, "payment": "at_hotel"})).await;
+    server.wait_until_outboxes_empty().await;
+
+    for ((list, mut copy), count) in lists.into_iter().zip(copies).zip([4, 1, 1, 1]) {
+        let changes = read(list, &since).await;
+        assert_eq!(changes.len(), count, "{list}: {changes:?}");
+        assert!(changes.iter().all(|item| item["updated_at"].is_string()), "{list}: {changes:?}");
+        copy.extend(changes.into_iter().map(keyed));
+        copy.retain(|_, item| item["deleted"] != true);
+        assert_eq!(copy, read(list, "").await.into_iter().map(keyed).collect::<Replica>(), "{list}");
+    }
+    let changes: Replica = read("guests", &since).await.into_iter().map(keyed).collect();
+    assert_eq!(changes[text(&guests[1]["id"])]["merged_into_id"], guests[0]["id"]);
+    assert!(!json!(changes[text(&guests[2]["id"])]).to_string().contains("gone"), "{changes:?}");
+    for list in ["blocks", "reservations"] {
+        assert_eq!(read(list, &format!("{since}to={}&", day(45))).await, [] as [Value; 0], "{list}");
+    }
+    admin.get(&format!("{base}/guests?{since}q=ann")).await.expect(422);
     server.assert_invariants().await;
 }

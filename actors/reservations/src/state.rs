@@ -97,9 +97,9 @@ group::trees!(
     pub(crate) const REPLACED_NIGHTS: Tree<(HotelId, u32, u32), Vec<CalendarEdit>> =
         Tree::new(233, "replaced nights").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
-    /// The number of the last change of a hotel's calendar.
+    /// The number of the last change of a hotel's calendar, and the number of changes that were undone.
     /// Not an index, because it also counts the changes that were removed.
-    pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> =
+    pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, (u32, u32)> =
         Tree::new(50, "last changes of calendars").by_slot(|hotel| hotel.slot());
 
     /// The numbered rooms of a hotel.
@@ -189,6 +189,19 @@ group::trees!(
         }),
     )
     .finished();
+
+    /// A hotel's guests by the time of their last change.
+    pub(crate) const GUESTS_BY_CHANGE: Index<(HotelId, Timestamp, GuestId)> = Index::new(
+        130,
+        "guests by change",
+        &GUESTS.keys(|&(hotel, id), record| [(hotel, record.updated_at, id)]),
+    )
+    .finished();
+
+    /// The ids of the guest records that were removed, by the time of that, so that integrators remove their copies. The value is the
+    /// record that one was merged into.
+    pub(crate) const REMOVED_GUESTS: Tree<(HotelId, Timestamp, GuestId), Option<GuestId>> =
+        Tree::new(131, "removed guests").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
     /// Maps the id of a merged record to the record that it was merged into.
     pub(crate) const MERGED_GUESTS: Index<(HotelId, GuestId), GuestId> = Index::new(
@@ -290,6 +303,11 @@ group::trees!(
     /// Blocks. They are never removed, because reservations refer to them.
     pub(crate) const BLOCKS: Tree<domain::BlockId, contracts::reservations::Block> =
         Tree::new(155, "blocks").by_slot(|block| block.slot()).finished_if(|block| !block.is_open());
+
+    /// The blocks of a hotel by the time of their last change.
+    pub(crate) const BLOCKS_BY_CHANGE: Index<(HotelId, Timestamp, domain::BlockId)> =
+        Index::new(159, "blocks by change", &BLOCKS.keys(|id, block| [(block.hotel, block.updated_at, *id)]))
+            .finished();
 
     /// The blocks of a hotel by their last check-out. The value is the first check-in.
     pub(crate) const BLOCKS_BY_END: Index<(HotelId, Date, domain::BlockId), Date> = Index::new(
@@ -612,6 +630,8 @@ pub(crate) struct RoomTypeFacts {
     pub overbooking_max: u32,
     /// [`domain::Hotel::vat_on_fees`].
     pub vat_on_fees: bool,
+    /// [`domain::Hotel::demo`].
+    pub is_demo: bool,
 }
 
 impl RoomTypeFacts {
@@ -672,6 +692,8 @@ pub enum Timer {
     MailEmergencyList(HotelId, u32),
     /// Enquiries may have expired, or the mail about them may be due. Fires hourly while the hotel has some.
     WatchEnquiries(HotelId),
+    /// The business day has begun on which guests of the reservation were to move to another room.
+    AnnounceMoves(ReservationId, Date),
 }
 
 /// See [`TAX_CHANGES`].

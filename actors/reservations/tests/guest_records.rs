@@ -243,10 +243,10 @@ async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
     paid(&api, 2).await;
     let listed = api.get(&clerk, &format!("{base}/guests?q=love")).await;
     let id = listed.json["items"][0]["id"].clone();
-    assert_eq!(
-        listed.json["items"],
-        json!([{"id": id, "name": "Ada Lovelace", "email": "ada@guest.example"}])
-    );
+    let mut items = listed.json["items"].clone();
+    assert!(items[0]["updated_at"].is_string(), "{items}");
+    items[0].as_object_mut().unwrap().retain(|name, _| name != "updated_at" && name != "language");
+    assert_eq!(items, json!([{"id": id, "name": "Ada Lovelace", "email": "ada@guest.example"}]));
 
     let twin = api.post(&clerk, &format!("{base}/guests"), json!({"name": "=Ada", "city": "London"})).await;
     let guest = format!("{base}/guests/{}", id.as_str().unwrap());
@@ -262,11 +262,10 @@ async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
     assert_eq!(stays().await, 1);
 
     let offer = crate::front_desk_api::offers(&api, 5, 1).await[0]["offer"].clone();
-    let new = json!({"offer": offer, "guest": {"name": "=Ada"}, "guest_id": id, "payment": "at_hotel"});
+    let new = json!({"offer": offer, "guest": {"name": "=Ada"}, "guest_id": id, "payment_mode": "at_hotel"});
     let list = format!("{base}/reservations");
     assert_eq!((api.post(&clerk, &list, new).await.status, stays().await), (201, 2));
-    let file =
-        api.send(&clerk, "GET", &format!("{list}?source=front_desk"), None, &[("Accept", "text/csv")]).await;
+    let file = api.get(&clerk, &format!("{list}.csv?source=front_desk")).await;
     let rows: Vec<_> = file.text.lines().collect();
     assert!(rows.len() == 2 && rows[1].contains(",confirmed,'=Ada,"), "{}", file.text);
     for query in ["from=2027-01-02&to=2027-01-01", "status=held", "company_id=1"] {

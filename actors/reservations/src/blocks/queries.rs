@@ -2,8 +2,8 @@
 
 use contracts::reservations::{
     BLOCK_PAGE_MAX, Block, BlockInvitation, BlockRooms, GetBlock, GetBlockInvitation, GetBlockedRooms,
-    InvalidField, ListBlockReservations, ListBlocks, Position, Refusal, Reservation, ReservationPage,
-    RoomNights, block_code,
+    InvalidField, ListBlockReservations, ListBlocks, ListChangedBlocks, Position, Refusal, Reservation,
+    ReservationPage, RoomNights, block_code,
 };
 use contracts::scope;
 use domain::{BlockId, Date, HotelId, ReservationId, StayDates};
@@ -16,7 +16,7 @@ use crate::hotel::queries as hotels;
 use crate::indexes::BY_BLOCK;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::room_nights;
-use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, RESERVATIONS};
+use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_CHANGE, BLOCKS_BY_END, RESERVATIONS};
 
 pub(crate) fn find(view: &View<'_>, hotel: HotelId, id: BlockId) -> Result<Block, Refusal> {
     view.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)
@@ -36,6 +36,23 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListBlocks) ->
     access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     hotels::hotel(view, request.hotel)?;
     Ok(listed(view, &ListBlocks { limit: request.limit.min(BLOCK_PAGE_MAX), ..*request }))
+}
+
+pub(crate) fn list_changed(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListChangedBlocks,
+) -> Result<Vec<Block>, Refusal> {
+    let ListChangedBlocks { hotel, from, to, after: (at, id), limit } = *request;
+    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
+    hotels::hotel(view, hotel)?;
+    let has_night = |block: &Block| {
+        let dates = block.dates();
+        from.is_none_or(|from| dates.check_out() > from) && to.is_none_or(|to| dates.check_in() <= to)
+    };
+    let rows = view.scan_after(&BLOCKS_BY_CHANGE, &(hotel,), &(hotel, at, id), false);
+    let blocks = rows.filter_map(|((.., id), ())| view.get(&BLOCKS, &id)).filter(has_night);
+    Ok(blocks.take(limit.min(BLOCK_PAGE_MAX) as usize).collect())
 }
 
 fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {

@@ -1,13 +1,11 @@
 //! Merges two records of one guest.
 
-use contracts::events::EventType;
 use contracts::reservations::{GuestAlias, GuestNote, GuestRecord, MERGED_MAX, MergeGuests, Refusal};
 use group::Turn;
 
 use crate::booking::{find, save};
 use crate::guests::{self, edit};
 use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::GUESTS;
 use crate::{Reservations, clock, events};
 
 pub(crate) fn merge_guests(
@@ -32,8 +30,8 @@ pub(crate) fn merge_guests(
     edit::check_note_count(kept.notes.len() + duplicate.notes.len())?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel);
-    let mut events = vec![guests::event(EventType::GuestMerged, &duplicate, Some(new))];
-    turn.remove(&GUESTS, &(hotel, old));
+    let mut events = Vec::new();
+    guests::delete(turn, &duplicate, Some(new), now, &mut events);
     absorb(&mut kept, duplicate);
     let kept = guests::put(turn, kept, now, &mut events);
     events::publish(turn, hotel, now, events);

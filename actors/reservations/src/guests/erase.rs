@@ -45,7 +45,7 @@ pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGue
 pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: GuestId, now: Timestamp) {
     if let Some(record) = find(turn, hotel, id).filter(|record| !has_reservation(turn, record.id)) {
         let mut events = Vec::new();
-        delete(turn, &record, &mut events);
+        delete(turn, &record, None, now, &mut events);
         events::publish(turn, hotel, now, events);
     }
 }

@@ -47,7 +47,7 @@ pub(crate) fn update(
     for guest in old.difference(&linked_guests(after)) {
         let Some(mut record) = turn.get(&GUESTS, &(after.hotel, *guest)) else { continue };
         if (is_erased || !record.is_edited) && !has_other_reservation(turn, *guest, after.id) {
-            delete(turn, &record, events);
+            delete(turn, &record, None, now, events);
         } else {
             record.aliases.retain(|alias| alias.reservation != Some(after.id));
             put(turn, record, now, events);

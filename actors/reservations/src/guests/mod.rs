@@ -1,6 +1,7 @@
 //! Guest records. [`matching`] links each confirmed reservation to its records, and [`edit`] has the changes that
 //! staff make.
 
+pub(crate) mod changed;
 pub(crate) mod edit;
 pub(crate) mod erase;
 pub(crate) mod import;
@@ -17,7 +18,7 @@ use protocol::Timestamp;
 use self::search_terms::Term;
 use crate::Reservations;
 use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS};
+use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
 
 /// The maximum number of records with the same email address or phone number that a turn reads.
 const CANDIDATES_MAX: usize = 16;
@@ -85,13 +86,21 @@ pub(crate) fn put(
     record
 }
 
-/// Removes a record, and adds its event to `events`. The caller detaches its reservations.
-fn delete(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord, events: &mut Vec<Change>) {
+/// Removes a record, and adds its event to `events`. The caller detaches its reservations, or moves them to `merged_into`.
+pub(crate) fn delete(
+    turn: &mut Turn<'_, Reservations>,
+    stored: &GuestRecord,
+    merged_into: Option<GuestId>,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) {
     turn.remove(&GUESTS, &(stored.hotel, stored.id));
-    events.push(event(EventType::GuestDeleted, stored, None));
+    turn.put(&REMOVED_GUESTS, &(stored.hotel, now, stored.id), &merged_into);
+    let kind = if merged_into.is_some() { EventType::GuestMerged } else { EventType::GuestDeleted };
+    events.push(event(kind, stored, merged_into));
 }
 
-pub(crate) fn event(kind: EventType, record: &GuestRecord, merged_into: Option<GuestId>) -> Change {
+fn event(kind: EventType, record: &GuestRecord, merged_into: Option<GuestId>) -> Change {
     let guest = record.id;
     let hotel = record.hotel;
     let version = record.version;

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::events::{Change, Publish};
+use contracts::events::Change;
 use contracts::reservations::{Night, Quote, Refusal, Reservation, RoomNights, Status, Stay};
 use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
 use group::Turn;
@@ -142,6 +142,9 @@ pub(crate) fn exchange(
     };
     let old = sum(block.blocked(), &before.taken);
     block.count_pick_up(&before.picked_up, &after.picked_up);
+    if before.picked_up != after.picked_up {
+        block.updated_at = now;
+    }
     turn.put(&BLOCKS, &block.id, &block);
     chart_changes::block_changed(turn, None, &block);
     let blocked = block.blocked();
@@ -163,7 +166,7 @@ pub(crate) fn replace(
     now: Timestamp,
 ) {
     for change in write(turn, hotel, before, after) {
-        turn.emit(hotel.0, Publish { changes: vec![change], at: now });
+        crate::events::publish(turn, hotel, now, vec![change]);
     }
 }
 

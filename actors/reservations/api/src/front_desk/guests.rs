@@ -2,14 +2,15 @@
 
 use api_types::{Body, Schema, Update, id_in_path, scope};
 use contracts::reservations::{
-    ContactDetails, CreateGuest, FindRegistered, FoundPerson, GetGuest, GuestPosition, GuestRecord,
-    ListGuestReservations, ListGuests, MergeGuests, Position, UpdateGuest,
+    ChangedGuest, ContactDetails, CreateGuest, FindRegistered, FoundPerson, GetGuest, GuestPosition,
+    GuestRecord, ListChangedGuests, ListGuestReservations, ListGuests, MergeGuests, Position, UpdateGuest,
 };
 use domain::{GuestId, HotelId};
 use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use input::{Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
+use protocol::Timestamp;
 
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
@@ -25,20 +26,39 @@ struct GuestBody {
     id: GuestId,
     #[input(flatten)]
     details: ContactDetails,
+    /// When it was last changed.
+    #[input(domain::input::Instant, read_only)]
+    updated_at: Timestamp,
 }
 
 /// A guest in a list.
-#[derive(Object)]
+#[derive(Default, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct GuestItem {
     /// `gue_…`
     id: String,
-    /// The full name.
-    name: String,
+    /// The full name. Absent only if the record is `deleted`.
+    name: Option<String>,
     /// The email address.
     email: Option<String>,
     /// The phone number.
     phone: Option<String>,
+    /// Street and number.
+    address: Option<String>,
+    /// The postcode.
+    postcode: Option<String>,
+    /// The city, town or village.
+    city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    country: Option<String>,
+    /// The guest's language (such as `de` or `pt-PT`).
+    language: Option<String>,
+    /// When the record was last changed, or deleted. Absent with `in_register`.
+    updated_at: Option<edge::Instant>,
+    /// With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your copy.
+    deleted: Option<bool>,
+    /// With `deleted`: the record that it was merged into.
+    merged_into_id: Option<String>,
     /// With `in_register`: the date of birth, if the register has it.
     born_on: Option<edge::Date>,
     /// With `in_register`: the reservation of the person's latest stay.
@@ -46,15 +66,14 @@ struct GuestItem {
 }
 
 /// The second record of a guest.
-#[derive(Object)]
+#[derive(Input)]
 struct GuestMerge {
     /// The record that ends.
-    #[oai(validator(max_length = 64))]
-    duplicate_id: String,
+    duplicate_id: GuestId,
 }
 
 fn body(record: GuestRecord) -> Schema<GuestBody> {
-    Schema(GuestBody { id: record.id, details: record.details })
+    Schema(GuestBody { id: record.id, details: record.details, updated_at: record.updated_at })
 }
 
 fn with_etag(record: GuestRecord) -> WithETag<Schema<GuestBody>> {
@@ -62,18 +81,40 @@ fn with_etag(record: GuestRecord) -> WithETag<Schema<GuestBody>> {
 }
 
 fn item(record: GuestRecord) -> GuestItem {
-    let ContactDetails { name, email, phone, .. } = record.details;
-    GuestItem { id: record.id.to_string(), name, email, phone, born_on: None, reservation_id: None }
+    let ContactDetails { name, email, phone, address, postcode, city, country, language } = record.details;
+    GuestItem {
+        id: record.id.to_string(),
+        name: Some(name),
+        email,
+        phone,
+        address,
+        postcode,
+        city,
+        country,
+        language,
+        updated_at: Some(record.updated_at.into()),
+        ..GuestItem::default()
+    }
+}
+
+fn changed_item(ChangedGuest { at, id, record, merged_into }: ChangedGuest) -> GuestItem {
+    let deleted = || GuestItem {
+        id: id.to_string(),
+        updated_at: Some(at.into()),
+        deleted: Some(true),
+        merged_into_id: merged_into.map(|id| id.to_string()),
+        ..GuestItem::default()
+    };
+    record.map_or_else(deleted, item)
 }
 
 fn registered_item(person: FoundPerson) -> GuestItem {
     GuestItem {
         id: person.id.to_string(),
-        name: person.name,
-        email: None,
-        phone: None,
+        name: Some(person.name),
         born_on: person.born_on.map(api_types::date),
         reservation_id: Some(person.reservation.to_string()),
+        ..GuestItem::default()
     }
 }
 
@@ -83,6 +124,7 @@ impl Api {
     ///
     /// Without `q`, all guests by name. A page of a search can be short and still have a next page.
     #[oai(path = "/hotels/:hotel_id/guests", method = "get", operation_id = "listGuests")]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
@@ -95,12 +137,24 @@ impl Api {
         /// Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of records:
         /// only `exportPersonalData` and `erasePersonalData` take them
         in_register: Parameter<Option<bool>>,
+        /// Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or `in_register`
+        updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<GuestItem>>, ApiError> {
         let hotel = id_in_path::<HotelId>(&hotel_id)?;
         let text = q.0.unwrap_or_default();
         let cursors = self.0.cursors.of(&caller);
+        if let Some(since) = updated_since.0.map(Timestamp::from) {
+            if !text.is_empty() || in_register.0 == Some(true) {
+                return Err(ApiError::invalid("/updated_since", "cannot be combined with a search"));
+            }
+            let list = ("listGuests by change", hotel, since);
+            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, GuestId(0)));
+            let request = ListChangedGuests { hotel, after, limit: limit.0.get() as u32 + 1 };
+            let found = self.0.call(&caller.call(), request).await?;
+            return Ok(Json(cursors.page(found, limit.0, &list, |one| (one.at, one.id)).map(changed_item)));
+        }
         if in_register.0 == Some(true) {
             let list = ("listGuests in the register", hotel, text.clone());
             let after = cursors.decode::<GuestId>(&list, cursor.0)?;
@@ -224,12 +278,12 @@ impl Api {
         hotel_id: Path<String>,
         /// The guest whose record stays
         guest_id: Path<String>,
-        merge: Json<GuestMerge>,
+        merge: Body<GuestMerge>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let request = MergeGuests {
             hotel: id_in_path(&hotel_id)?,
             guest: id_in_path(&guest_id)?,
-            duplicate: api_types::id_in_body(&merge.0.duplicate_id, "/duplicate_id")?,
+            duplicate: merge.0.duplicate_id,
             expect: expected_version(if_match.0.as_ref())?,
         };
         self.0.call(&caller.call(), request).await.map(with_etag)

@@ -2,14 +2,15 @@
 //! its entries, so only the reservations on the page are read.
 
 use contracts::reservations::{
-    DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, ReservationPage,
+    DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, Reservation, ReservationPage,
 };
 use contracts::scope;
 use domain::{Date, ReservationId, StayDates, TimeOfDay};
 use group::{View, merged};
 use protocol::Principal;
 
-use super::booking_index::{BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
+use super::booking_index::{self, BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
+use super::pages::changed_after;
 use crate::booking::queries::reservation;
 use crate::hotel::queries::hotel;
 use crate::indexes::BOOKING_LIST;
@@ -45,14 +46,12 @@ pub(crate) fn list(
         DateType::Arrival | DateType::Stay => i64::from(date.0),
     };
     let end = filter.to.map_or(i64::MAX, |to| start_of(to.plus_days(1)));
-    let rows = merged(lists.into_iter().map(|(list, days_before)| {
-        let first = filter.from.map_or(i64::MIN, |from| start_of(from.plus_days(-days_before)));
-        let start = (own, list, first, ReservationId(0));
-        let after =
-            request.after.map_or(start, |at| start.max((own, list, at.rank.cast_signed(), at.reservation)));
-        let rows = view.scan_after(&BOOKING_LIST, &(own, list), &after, false).until(&(own, list, end));
-        rows.map(|((_, _, rank, id), row)| (rank, id, row))
-    }));
+    let ranges: Vec<_> = lists
+        .into_iter()
+        .map(|(list, days_before)| {
+            (list, filter.from.map_or(i64::MIN, |from| start_of(from.plus_days(-days_before))))
+        })
+        .collect();
     let source = source.map(Sublist::key);
     let matches = |rank: i64, row: &BookingListRow| {
         // Guests who leave on the day of their arrival have no night.
@@ -64,6 +63,33 @@ pub(crate) fn list(
             && (filter.block.is_none() || filter.block == row.block)
     };
     let limit = request.limit.clamp(1, LISTED_MAX) as usize;
+    if let Some(since) = filter.updated_since {
+        // The index of changes leads, and a reservation is listed if the scan below would find one of its entries.
+        let is_listed = |found: &Reservation| {
+            booking_index::entries(found).iter().any(|((_, list, rank, _), row)| {
+                ranges.iter().any(|(one, first)| one == list && (*first..end).contains(rank))
+                    && matches(*rank, row)
+            })
+        };
+        let after = request.after.map(|at| (at.rank.cast_signed(), at.reservation));
+        let items: Vec<_> =
+            changed_after(view, own, filter.status, after.unwrap_or((since.millis(), ReservationId(0))))
+                .filter_map(|(millis, id)| {
+                    Some((Position { rank: millis.cast_unsigned(), reservation: id }, reservation(view, id)?))
+                })
+                .filter(|(_, found)| is_listed(found))
+                .take(limit)
+                .collect();
+        let scanned_to = items.get(limit - 1).map(|(position, _)| *position);
+        return Ok(ReservationPage { items, scanned_to });
+    }
+    let rows = merged(ranges.into_iter().map(|(list, first)| {
+        let start = (own, list, first, ReservationId(0));
+        let after =
+            request.after.map_or(start, |at| start.max((own, list, at.rank.cast_signed(), at.reservation)));
+        let rows = view.scan_after(&BOOKING_LIST, &(own, list), &after, false).until(&(own, list, end));
+        rows.map(|((_, _, rank, id), row)| (rank, id, row))
+    }));
     let mut positions = rows
         .filter(|(rank, _, row)| matches(*rank, row))
         .map(|(rank, reservation, _)| Position { rank: rank.cast_unsigned(), reservation });

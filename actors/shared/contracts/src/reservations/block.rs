@@ -61,7 +61,7 @@ pub struct BlockDetails {
     /// The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
     pub company_pays: Option<CompanyPays>,
     /// The rooms, within 60 nights. Entries for the same room type and night add up.
-    #[input(List<BlockRooms, 1, BLOCK_LINES_MAX>)]
+    #[input(List<BlockRooms, 1, BLOCK_LINES_MAX>, name = "allotments")]
     pub rooms: Vec<BlockRooms>,
     /// The most rooms a night that one guest can take by the link, in all bookings and holds with their mailbox, account or browser. It does not bind staff.
     #[input(Int<1, { BLOCK_ROOMS_MAX as i64 }>, default = 3)]
@@ -310,6 +310,21 @@ pub struct ListBlocks {
     pub after: Option<(Date, BlockId)>,
     /// Whether to list backwards, latest first.
     pub is_reversed: bool,
+    /// At most [`BLOCK_PAGE_MAX`].
+    pub limit: u32,
+}
+
+/// Lists blocks in the order of their last changes. A pick-up is a change too.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Block>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct ListChangedBlocks {
+    pub hotel: HotelId,
+    /// As in [`ListBlocks`].
+    pub from: Option<Date>,
+    /// As in [`ListBlocks`].
+    pub to: Option<Date>,
+    /// The time and the id of the previous page's last block. The first page has the id 0.
+    pub after: (Timestamp, BlockId),
     /// At most [`BLOCK_PAGE_MAX`].
     pub limit: u32,
 }

@@ -2,7 +2,7 @@
 
 use domain::{BlockId, CompanyId, Date, HotelId};
 use input::{Code, Faults, Input, Text};
-use protocol::{Request, Route};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{EXTERNAL_ID_CHARS_MAX, Position, ReservationPage, Status};
@@ -39,6 +39,9 @@ pub struct BookingFilter {
     pub source: Option<String>,
     pub company: Option<CompanyId>,
     pub block: Option<BlockId>,
+    /// With it, the list is in the order of the last changes.
+    #[input(skip)]
+    pub updated_since: Option<Timestamp>,
 }
 
 /// The dates of a reservation that a filter applies to.

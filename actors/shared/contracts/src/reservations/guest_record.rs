@@ -279,6 +279,27 @@ pub struct ListGuests {
     pub with_reservations: bool,
 }
 
+/// Lists guests in the order of their last changes, with those whose records were removed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<ChangedGuest>, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct ListChangedGuests {
+    pub hotel: HotelId,
+    /// The time and the id of the previous page's last guest. The first page has the id 0.
+    pub after: (Timestamp, GuestId),
+    /// 1 to 101.
+    pub limit: u32,
+}
+
+/// The last change of a guest.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangedGuest {
+    pub at: Timestamp,
+    pub id: GuestId,
+    /// `None` if it was erased, merged, or removed with its last reservation.
+    pub record: Option<GuestRecord>,
+    pub merged_into: Option<GuestId>,
+}
+
 /// The reply to [`ListGuests`]. A page of a search may be short and still have a next one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct GuestPage {

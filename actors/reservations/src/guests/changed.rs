@@ -1,0 +1,38 @@
+//! The list of changed and removed guests, from which an integrator keeps a copy.
+
+use contracts::reservations::{ChangedGuest, ListChangedGuests, Refusal};
+use contracts::scope;
+use group::View;
+use protocol::Principal;
+
+use crate::access;
+use crate::hotel::queries::hotel;
+use crate::state::{GUESTS, GUESTS_BY_CHANGE, REMOVED_GUESTS};
+
+/// A guest who changes between two pages moves to the end, so none is skipped.
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListChangedGuests,
+) -> Result<Vec<ChangedGuest>, Refusal> {
+    let own = request.hotel;
+    access::require(caller, own, scope::RESERVATIONS_READ)?;
+    hotel(view, own)?;
+    let limit = request.limit.clamp(1, 101) as usize;
+    let prefix = (own,);
+    let start = (own, request.after.0, request.after.1);
+    let changed = view.scan_after(&GUESTS_BY_CHANGE, &prefix, &start, false).map(|(key, ())| (key, None));
+    // An import can bring a removed record back.
+    let removed = view
+        .scan_after(&REMOVED_GUESTS, &prefix, &start, false)
+        .filter(|((.., id), _)| !view.has(&GUESTS, &(own, *id)));
+    let mut rows: Vec<_> = changed.take(limit).chain(removed.take(limit)).collect();
+    rows.sort_unstable();
+    let read = |((_, at, id), merged_into)| ChangedGuest {
+        at,
+        id,
+        record: view.get(&GUESTS, &(own, id)),
+        merged_into,
+    };
+    Ok(rows.into_iter().take(limit).map(read).collect())
+}
