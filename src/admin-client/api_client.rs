@@ -63,6 +63,23 @@ impl ApiClient {
         self.answer(path, self.request(reqwest::Method::GET, path)).await
     }
 
+    /// Gets all items of a list. `path` has a query.
+    ///
+    /// # Errors
+    /// As [`Self::get`], and when a page lacks the items of a shard that is down.
+    pub async fn list(&self, path: &str) -> anyhow::Result<Vec<Value>> {
+        let mut items = Vec::new();
+        let mut page: Value = self.get(path).await?;
+        loop {
+            if let Some(shards) = page.get("unreachable") {
+                return Err(anyhow!("the list is incomplete, because these shards are down: {shards}"));
+            }
+            items.extend(page["items"].as_array().into_iter().flatten().cloned());
+            let Some(cursor) = page["next_cursor"].as_str() else { return Ok(items) };
+            page = self.get(&format!("{path}&cursor={cursor}")).await?;
+        }
+    }
+
     /// Posts JSON and gets JSON.
     ///
     /// # Errors

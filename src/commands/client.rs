@@ -110,7 +110,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 body["kind"] = json!("public");
             }
             if !hotels.is_empty() {
-                body["hotels"] = json!(hotels);
+                body["hotel_ids"] = json!(hotels);
             }
             let created: Value = target.sign_in().await?.post("/v1/clients", &body).await?;
             warn_of_idle_scopes(&created["client"]);
@@ -128,7 +128,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let named = [
                 ("name", name.map(Value::from)),
                 ("scope", scope.map(Value::from)),
-                ("hotels", hotels.map(Value::from)),
+                ("hotel_ids", hotels.map(Value::from)),
                 ("redirect_uris", redirect_uris.map(Value::from)),
             ];
             changes.extend(named.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))));
@@ -189,7 +189,7 @@ fn needs_hotels(name: &str) -> bool {
 /// Not an error, because the hotels may be created and named later.
 fn warn_of_idle_scopes(client: &Value) {
     let scopes = text(&client["scope"]);
-    let has_hotels = client["hotels"].as_array().is_some_and(|hotels| !hotels.is_empty());
+    let has_hotels = client["hotel_ids"].as_array().is_some_and(|hotels| !hotels.is_empty());
     for name in scopes.split(' ').filter(|name| !has_hotels && needs_hotels(name)) {
         eprintln!(
             "warning: {name} does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels"
@@ -199,14 +199,7 @@ fn warn_of_idle_scopes(client: &Value) {
 
 /// All clients.
 async fn list(server: &ApiClient) -> anyhow::Result<Vec<Value>> {
-    let mut clients = Vec::new();
-    let mut path = "/v1/clients?limit=100".to_owned();
-    loop {
-        let page: Value = server.get(&path).await?;
-        clients.extend(page["items"].as_array().cloned().unwrap_or_default());
-        let Some(cursor) = page["next_cursor"].as_str() else { return Ok(clients) };
-        path = format!("/v1/clients?limit=100&cursor={cursor}");
-    }
+    server.list("/v1/clients?limit=100").await
 }
 
 /// The id of the client with this id or name.
@@ -229,7 +222,7 @@ async fn find(server: &ApiClient, named: &str) -> anyhow::Result<String> {
 async fn rotate(named: &str, overlap: Duration, json: bool, target: &Target) -> anyhow::Result<()> {
     let server = target.sign_in().await?;
     let id = find(&server, named).await?;
-    let body = json!({"overlap_secs": overlap.secs()});
+    let body = json!({"overlap_seconds": overlap.secs()});
     let rotated: Value = server.post(&format!("/v1/clients/{id}/secret"), &body).await?;
     // The administrator's file would be useless once the previous secret is invalid.
     let updated = target.update_secret(&id, &text(&rotated["client_secret"]))?;

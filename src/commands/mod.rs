@@ -15,6 +15,7 @@ mod doctor;
 mod export;
 mod findings;
 mod health;
+mod hotels;
 mod import;
 mod keys;
 mod login;
@@ -49,6 +50,7 @@ pub enum Command {
     Cluster(cluster::Arguments),
     /// Run a standalone sandbox bank for a test cluster to share.
     Bank(bank::Arguments),
+    Hotels(hotels::Arguments),
     /// Import your own data into a running server.
     #[command(subcommand)]
     Import(import::Arguments),
@@ -136,6 +138,7 @@ impl Command {
             Self::Keys(keys::Arguments::Dkim { .. }) => Installation::find(None, None).store().ok(),
             Self::Client(_)
             | Self::Keys(_)
+            | Self::Hotels(_)
             | Self::Import(_)
             | Self::Export(_)
             | Self::Login(_)
@@ -166,6 +169,7 @@ impl Command {
             Self::Cluster(arguments) => cluster::run(arguments).await,
             Self::Bank(arguments) => bank::run(arguments).await,
             Self::Export(arguments) => export::run(arguments).await,
+            Self::Hotels(arguments) => hotels::run(arguments).await,
             Self::Import(arguments) => import::run(arguments).await,
             Self::Login(arguments) => login::login(arguments).await,
             Self::Logout(arguments) => login::logout(arguments).await,

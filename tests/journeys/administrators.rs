@@ -18,7 +18,7 @@ async fn roles_go_to_verified_accounts_only() {
     server.anyone().post("/v1/users", &account).await.expect(201);
     let refused = server.operate(&["user", "grant", &person.email, "--administrator"]).refused();
     assert!(refused.contains("open the link in the verification mail"), "{refused}");
-    let grant = json!({"email": person.email, "hotels": ["*"]});
+    let grant = json!({"email": person.email, "administrator": false, "hotel_ids": ["*"]});
     let admin = server.admin().await;
     admin.put("/v1/users/roles", &grant).await.problem(409, "unverified-address");
 
@@ -30,11 +30,11 @@ async fn roles_go_to_verified_accounts_only() {
     assert_eq!(granted.trim(), "clerk@inn.example: staff of all hotels");
     server.mail(&person.email, "Your permissions were changed").await;
     let clerk = person.signed_in(&server, "hotel:manage profile").await;
-    assert_eq!(clerk.get("/v1/users/me").await.expect(200).json()["hotels"], json!(["*"]));
+    assert_eq!(clerk.get("/v1/users/me").await.expect(200).json()["hotel_ids"], json!(["*"]));
     let hotels = clerk.get("/v1/hotels").await.expect(200).json();
     assert!(hotels["items"].as_array().is_some_and(|hotels| hotels.len() > 1), "{hotels}");
     let none = server.operate(&["user", "grant", &person.email, "--json"]).done();
-    assert_eq!(parsed(&none)["hotels"], json!([]));
+    assert_eq!(parsed(&none)["hotel_ids"], json!([]));
     server.assert_invariants().await;
 }
 
@@ -151,4 +151,40 @@ async fn secrets_and_keys_rotate_on_the_command_line() {
     assert!(server.operate(&["keys", "list"]).done().contains("announced"));
     server.admin().await.get("/v1/cluster").await.expect(200);
     server.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn the_client_of_a_hotel_lists_that_hotel_without_its_settings_until_it_is_revoked() {
+    let server = TestServer::open().await;
+    let (river, admin) = (server.hotel_id("river").await, server.admin().await);
+    let base = format!("/v1/hotels/{river}");
+    let new = json!({"name": "Accountant", "scopes": ["books:read"]});
+    let made = admin.post(&format!("{base}/clients"), &new).await.expect(200).json();
+    let books = server.sign_in(text(&made["client_id"]), text(&made["client_secret"])).await;
+    let hotels = books.get("/v1/hotels").await.expect(200).json();
+    let [hotel] = hotels["items"].as_array().unwrap().as_slice() else { panic!("{hotels}") };
+    let mut members: Vec<_> = hotel.as_object().unwrap().keys().map(String::as_str).collect();
+    members.sort_unstable();
+    assert_eq!(members.join(" "), "active city country currency id name reference time_zone updated_at");
+    assert_eq!(hotel["id"], river);
+    books.get(&base).await.expect(403);
+
+    let listed = parsed(&server.operate(&["hotels", "--json"]).done());
+    assert!(listed.as_array().unwrap().len() > 1 && listed.as_array().unwrap().contains(hotel), "{listed}");
+    assert!(server.operate(&["hotels"]).done().contains(&river));
+    assert_eq!(
+        parsed(&server.auberge(&["health", "--ready", "--json", "--url", &server.url]).done())["status"],
+        "ok"
+    );
+
+    admin.delete(&format!("{base}/clients/{}", text(&made["client_id"]))).await.expect(204);
+    test_support::eventually("the token to be refused", || async {
+        (books.get("/v1/hotels").await.status == 401).then_some(())
+    })
+    .await;
+    server.wait_until_outboxes_empty().await;
+    for kind in ["client.created", "client.revoked"] {
+        let log = admin.get(&format!("{base}/security-log?kind={kind}")).await.expect(200).json();
+        assert_eq!(log["items"][0]["client_id"], made["client_id"], "{kind}: {log}");
+    }
 }

@@ -13,7 +13,7 @@ fn line() -> Value {
     json!({"reference": "inn", "name": "Inn by the Lake", "city": "Annecy", "country": "FR", "latitude": 45.899, "longitude": 6.128,
         "time_zone": "Europe/Paris", "currency": "EUR", "check_in_time": "16:30", "phone": "+33 4 50 12 34 56",
         "vat_id": "FR12345678901", "room_types": [{"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": [
-            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80},
+            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "fee_percent": 80},
                 "meal_plan": "half_board"}]}]})
 }
 
@@ -48,13 +48,13 @@ async fn an_import_changes_what_it_states() {
     assert_eq!(import(&api, &older).await["status"], "unchanged");
     older["vat_id"] = json!("");
     assert_eq!(import(&api, &older).await["status"], "updated");
-    let listed = api.get(&clerk, "/v1/hotels").await;
+    let listed = api.get(&clerk, &path()).await;
     let expected = json!(["16:30", "11:00", "+33 4 50 12 34 56", null]);
-    assert_eq!(json!(info(&listed.json["items"][0])), expected, "{}", listed.text);
+    assert_eq!(json!(info(&listed.json)), expected, "{}", listed.text);
 
     // The same for the meals of a rate plan.
     let meals = |property: &Value| property["room_types"][0]["rate_plans"][0]["meal_plan"].clone();
-    assert_eq!(meals(&listed.json["items"][0]), "half_board");
+    assert_eq!(meals(&listed.json), "half_board");
     older["room_types"][0]["rate_plans"][0].as_object_mut().unwrap().remove("meal_plan");
     assert_eq!(import(&api, &older).await["status"], "unchanged");
     older["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("breakfast");
@@ -167,7 +167,7 @@ async fn staff_states_the_meals_of_rate_plans() {
     let created = api.post(&administrator(), "/v1/hotels", line()).await;
     assert_eq!(created.json["room_types"][0]["rate_plans"][0]["meal_plan"], "half_board", "{}", created.text);
     let clerk = staff(HotelId::of_reference("inn"));
-    let plan = |name: &str, meals: Value| json!({"name": name, "amount": 9000, "cancellation": {"penalty_percent": 0}, "meal_plan": meals});
+    let plan = |name: &str, meals: Value| json!({"name": name, "amount": 9000, "cancellation": {"fee_percent": 0}, "meal_plan": meals});
     let added =
         json!({"name": "Single", "sleeps": 1, "rooms": 1, "rate_plans": [plan("Rest", json!("room_only"))]});
     let added = api.post(&clerk, &format!("{}/room-types", path()), added).await;

@@ -1,7 +1,8 @@
 //! Reads hotels.
 
 use contracts::reservations::{
-    Deadline, DeskHotel, FeaturesInUse, GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal,
+    Deadline, DeskHotel, FeaturesInUse, GetHotel, GetManagedHotel, HotelSummary, ListHotelSummaries,
+    ListManagedHotels, ManagedHotel, Refusal,
 };
 use contracts::{hotels_of, may_at_all_hotels, scope, staff_may};
 use domain::{Date, Hotel, HotelId};
@@ -60,6 +61,33 @@ fn shown_to(caller: &Principal, mut row: HotelRow) -> ManagedHotel {
         row.hotel.promotions.clear();
     }
     row.into()
+}
+
+/// The hotels that the caller's token names, whatever its scopes and roles there.
+pub(crate) fn list_summaries(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListHotelSummaries,
+) -> Vec<HotelSummary> {
+    let limit = request.limit.clamp(1, 101) as usize;
+    let after = request.after.unwrap_or(HotelId(0));
+    let summary = |row: HotelRow| {
+        let ManagedHotel { hotel, updated_at, .. } = row.into();
+        let Hotel { id, reference, name, city, country, time_zone, currency, active, .. } = hotel;
+        let summary =
+            HotelSummary { id, reference, name, city, country, time_zone, currency, active, updated_at };
+        request.updated_since.is_none_or(|since| updated_at >= since).then_some(summary)
+    };
+    if contracts::names_all_hotels(caller) {
+        return view
+            .scan_after(&HOTELS, &(), &after, false)
+            .filter_map(|(_, row)| summary(row))
+            .take(limit)
+            .collect();
+    }
+    let own: std::collections::BTreeSet<HotelId> =
+        contracts::staff_roles(caller).map(|(hotel, _)| hotel).filter(|hotel| *hotel > after).collect();
+    own.iter().filter_map(|hotel| summary(view.get(&HOTELS, hotel)?)).take(limit).collect()
 }
 
 /// All hotels for callers who manage all of them; for others the hotels that their token names.

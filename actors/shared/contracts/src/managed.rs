@@ -124,7 +124,8 @@ pub fn common_hotels(mut of_user: Vec<String>, of_client: &[String]) -> Vec<Stri
     of_user
 }
 
-fn names_all_hotels(caller: &Principal) -> bool {
+/// Whether the token names all hotels, or its bearer operates the cluster.
+pub fn names_all_hotels(caller: &Principal) -> bool {
     caller.has_scope(scope::CLUSTER_MANAGE) || caller.resources.iter().any(|bound| bound == ALL_HOTELS)
 }
 

@@ -14,23 +14,21 @@ const ATTEMPTS: usize = 5;
 /// The same for a change. Of simultaneous ones, at least one succeeds in each round.
 const CHANGE_ATTEMPTS: usize = 200;
 
-/// Sends a query for a list that covers the hotels at which the caller has `scope`, to the shards of these hotels only.
+/// Sends a query for a list that covers the hotels that the caller's token names, to the shards of these hotels only.
 ///
 /// # Errors
 /// Those of [`Client::call_shards_of`].
 pub async fn list_for_staff<M: Variant>(
     client: &Client,
     call: &Call,
-    scope: &str,
     request: M,
 ) -> Result<Partial<M::Reply>, Failure<<M::Contract as Contract>::Refusal>> {
     // This only chooses the shards, which verify the token.
     let caller = call.token.as_deref().and_then(token::unverified_principal);
-    let Some(caller) = caller.filter(|caller| !contracts::may_at_all_hotels(caller, scope)) else {
+    let Some(caller) = caller.filter(|caller| !contracts::names_all_hotels(caller)) else {
         return client.call_available_shards(call, request).await;
     };
-    let mut slots: Vec<Slot> =
-        contracts::hotels_of(&caller, scope).iter().map(|hotel| hotel.slot()).collect();
+    let mut slots: Vec<Slot> = contracts::staff_roles(&caller).map(|(hotel, _)| hotel.slot()).collect();
     if slots.is_empty() {
         // Any shard decides between an empty list and a refusal.
         slots.push(Slot::default());

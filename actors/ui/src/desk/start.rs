@@ -78,8 +78,7 @@ async fn hotels(
     let mut after = None;
     while found.len() <= SHOWN_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
-        let replies =
-            use_cases::hotels::list_for_staff(context.client(), call, contracts::scope::HOTEL_READ, request);
+        let replies = use_cases::hotels::list_for_staff(context.client(), call, request);
         let replies = missing.note(replies.await?);
         // After the earliest hotel at which a full reply ends, that shard may have others.
         let full = replies.iter().filter(|reply| reply.len() >= REPLY_MAX as usize);

@@ -128,6 +128,38 @@ pub struct ListManagedHotels {
     pub limit: u32,
 }
 
+/// As [`ListManagedHotels`] without the hotels' settings, and so for callers with any scope of a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<HotelSummary>,
+    route = Route::AllShards,
+    access = crate::any_of!(
+        HOTEL_READ, RATES_READ, PROMOTIONS_READ, ROOMS_READ, RESERVATIONS_READ, PAYMENTS_READ, FOLIO_WRITE, INVOICES_READ,
+        STAYS_READ, REPORTS_READ, FEEDS_READ, IMPORTS_WRITE, PRIVACY_WRITE, STAFF_READ, BANK_DETAILS_WRITE,
+    ),
+)]
+pub struct ListHotelSummaries {
+    /// Only hotels with an id after this one.
+    pub after: Option<HotelId>,
+    pub updated_since: Option<protocol::Timestamp>,
+    /// The most hotels that each shard returns: 1 to 101.
+    pub limit: u32,
+}
+
+/// The name of a hotel, and the facts that are needed to read its dates and amounts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HotelSummary {
+    pub id: HotelId,
+    pub reference: String,
+    pub name: String,
+    pub city: String,
+    pub country: String,
+    pub time_zone: String,
+    pub currency: domain::Currency,
+    pub active: bool,
+    pub updated_at: protocol::Timestamp,
+}
+
 /// A hotel and its version, for its staff.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ManagedHotel {
