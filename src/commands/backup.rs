@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use clap::Subcommand;
+use serde_json::json;
 
 use admin_client::Target;
 use server::backups::catalogue;
@@ -30,6 +31,9 @@ pub enum Arguments {
     Create {
         /// The archive to create. An existing file is not overwritten.
         file: PathBuf,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
         #[command(flatten)]
         target: Target,
     },
@@ -49,15 +53,18 @@ pub enum Arguments {
         /// on the bank or on guests.
         #[arg(long)]
         drill: bool,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
     },
 }
 
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::Create { file, target } => create(file, target).await,
+        Arguments::Create { file, json, target } => create(file, json, target).await,
         Arguments::List { source, json } => list(&source.open()?, json).await,
-        Arguments::Verify { source, drill } => verify(&source.open()?, drill).await,
+        Arguments::Verify { source, drill, json } => verify(&source.open()?, drill, json).await,
     }
 }
 
@@ -70,12 +77,10 @@ async fn list(source: &OpenSource, json: bool) -> anyhow::Result<()> {
     let superseded = found.superseded();
     if json {
         let ends: Vec<_> = superseded.iter().map(|(plan, _)| catalogue::id(plan.point())).collect();
-        let fulls: Vec<_> = found
-            .fulls()
-            .map(|full| serde_json::json!({"id": catalogue::id(full.at), "bytes": full.bytes}))
-            .collect();
+        let fulls: Vec<_> =
+            found.fulls().map(|full| json!({"id": catalogue::id(full.at), "bytes": full.bytes})).collect();
         return output::print_json(
-            &serde_json::json!({"full": fulls, "latest_point": latest.map(catalogue::id), "superseded": ends, "damaged": damaged}),
+            &json!({"full": fulls, "latest_point": latest.map(catalogue::id), "superseded": ends, "damaged": damaged}),
         );
     }
     let latest = latest
@@ -104,7 +109,7 @@ async fn list(source: &OpenSource, json: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn verify(opened: &OpenSource, drill: bool) -> anyhow::Result<()> {
+async fn verify(opened: &OpenSource, drill: bool, json: bool) -> anyhow::Result<()> {
     let scratch = Scratch::create()?;
     let fetched = opened.fetch(scratch.path()).await?;
     if !fetched.damaged.is_empty() {
@@ -119,16 +124,26 @@ async fn verify(opened: &OpenSource, drill: bool) -> anyhow::Result<()> {
         let archive = BufReader::new(File::open(file).with_context(|| format!("reading {name}"))?);
         let (groups, rows) =
             restore::verify(archive, &opened.key).with_context(|| format!("{name} cannot be restored"))?;
-        println!("{name} is complete: {groups} groups with {rows} rows");
-        opened.print_groups_behind(&fetched.source)?;
-        if !drill {
-            return Ok(());
+        if !json {
+            println!("{name} is complete: {groups} groups with {rows} rows");
+            opened.print_groups_behind(&fetched.source)?;
         }
-        check::report(&restore::drill(&fetched.source, opened.key_file.path(), check::check_restored)?, false)
+        let checked = drill
+            .then(|| restore::drill(&fetched.source, opened.key_file.path(), check::check_restored))
+            .transpose()?;
+        if json {
+            let behind = fetched.source.behind(&opened.key)?.into_iter();
+            let behind: Vec<_> = behind
+                .map(|(group, until)| json!({"group": group.to_string(), "until": until.map(catalogue::id)}))
+                .collect();
+            output::print_json(&json!({"groups": groups, "rows": rows, "behind": behind, "drill": checked}))?;
+            return checked.as_ref().map_or(Ok(()), check::verdict);
+        }
+        checked.map_or(Ok(()), |checked| check::report(&checked, false))
     })
 }
 
-async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
+async fn create(file: PathBuf, json: bool, target: Target) -> anyhow::Result<()> {
     let server = target.sign_in().await?;
     let partial = file.with_extension("part");
     if file.exists() {
@@ -169,11 +184,16 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
     }
     archive.sync_all()?;
     std::fs::rename(&partial, &file)?;
-    println!(
-        "{}: {} bytes. It can be opened only with the cluster key (DATA/cluster.key).",
-        file.display(),
-        archive.metadata()?.len()
+    let bytes = archive.metadata()?.len();
+    let text = format!(
+        "{}: {bytes} bytes. It can be opened only with the cluster key (DATA/cluster.key).",
+        file.display()
     );
+    output::print_either(
+        json,
+        &json!({"file": file.display().to_string(), "bytes": bytes, "omitted": omitted}),
+        &text,
+    )?;
     omitted.map_or(Ok(()), |groups| {
         let why = format!("the archive has nothing of the damaged {groups}: keep your earlier backups, and see `auberge cluster status`");
         Err(Incomplete(why).into())

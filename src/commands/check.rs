@@ -86,6 +86,11 @@ pub(super) fn report(found: &CheckResult, json: bool) -> anyhow::Result<()> {
         }
         println!("{summary}");
     }
+    verdict(found)
+}
+
+/// Fails if an invariant is violated, or not everything was checked.
+pub(super) fn verdict(found: &CheckResult) -> anyhow::Result<()> {
     match (found.violations.len(), found.not_checked.len()) {
         (0, 0) => Ok(()),
         (0, _) => Err(Incomplete("not everything could be checked".to_owned()).into()),

@@ -36,6 +36,9 @@ pub enum Arguments {
         /// All affected guests, except those whose finding staff has resolved.
         #[arg(long, conflicts_with = "payment")]
         all: bool,
+        /// Print the findings that were mailed about as JSON.
+        #[arg(long)]
+        json: bool,
         #[command(flatten)]
         target: Target,
     },
@@ -43,6 +46,9 @@ pub enum Arguments {
     Refund {
         /// The payment of the finding.
         payment: String,
+        /// Print the refund as JSON.
+        #[arg(long)]
+        json: bool,
         #[command(flatten)]
         target: Target,
     },
@@ -53,6 +59,9 @@ pub enum Arguments {
         /// The action that you took.
         #[arg(long, value_name = "TEXT")]
         note: String,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
         #[command(flatten)]
         target: Target,
     },
@@ -72,11 +81,16 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let columns = ["payment", "kind", "state", "amount", "hotel", "stay", "guest", "email", "mailed"];
             output::print_table(&columns, findings.iter().map(row).collect());
         }
-        Arguments::Mail { payment: Some(payment), target, .. } => {
-            mail(&target.sign_in().await?, &payment).await?;
+        Arguments::Mail { payment: Some(payment), json, target, .. } => {
+            let finding = mail(&target.sign_in().await?, &payment, json).await?;
+            if json {
+                return output::print_json(&[finding]);
+            }
         }
-        Arguments::Mail { payment: None, target, .. } => mail_all(&target.sign_in().await?).await?,
-        Arguments::Refund { payment, target } => {
+        Arguments::Mail { payment: None, json, target, .. } => {
+            mail_all(&target.sign_in().await?, json).await?
+        }
+        Arguments::Refund { payment, json, target } => {
             let server = target.sign_in().await?;
             let id = segment(&payment)?;
             let finding: Value = server.get(&format!("/v1/findings/{id}")).await?;
@@ -88,20 +102,29 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 // A refund also fails when the bank has an earlier one, which was lost here.
                 let now: Value = server.get(&format!("/v1/payments/{id}")).await?;
                 let mut refunds = now["refunds"].as_array().into_iter().flatten();
-                if refunds.any(|other| other["status"] != "failed") {
-                    println!("{payment} had been refunded at the bank already; nothing is refunded twice");
-                    return Ok(());
+                if let Some(earlier) = refunds.find(|other| other["status"] != "failed") {
+                    let said =
+                        format!("{payment} had been refunded at the bank already; nothing is refunded twice");
+                    return output::print_either(json, earlier, &said);
                 }
                 bail!(
                     "the bank refused the refund of {payment}: retry it at /operate, or pay the guest in another way"
                 );
             }
-            println!("{} of {payment} is being refunded", money(&refund["amount"]));
+            output::print_either(
+                json,
+                &refund,
+                &format!("{} of {payment} is being refunded", money(&refund)),
+            )?;
         }
-        Arguments::Resolve { payment, note, target } => {
+        Arguments::Resolve { payment, note, json, target } => {
             let path = format!("/v1/findings/{}/resolve", segment(&payment)?);
             let finding: Value = target.sign_in().await?.post(&path, &json!({ "note": note })).await?;
-            println!("the finding of {payment} is {}", text(&finding["outcome"]));
+            output::print_either(
+                json,
+                &finding,
+                &format!("the finding of {payment} is {}", text(&finding["outcome"])),
+            )?;
         }
     }
     Ok(())
@@ -119,28 +142,30 @@ async fn list(server: &ApiClient, affected: bool, open: bool) -> anyhow::Result<
     }
 }
 
-async fn mail(server: &ApiClient, payment: &str) -> anyhow::Result<()> {
+async fn mail(server: &ApiClient, payment: &str, json: bool) -> anyhow::Result<Value> {
     let path = format!("/v1/findings/{}/mail", segment(payment)?);
     let finding: Value = admin_client::send(server.request(reqwest::Method::POST, &path)).await?;
-    println!("{payment}: the email was queued at {}", text(&finding["mailed_at"]));
-    Ok(())
+    if !json {
+        println!("{payment}: the email was queued at {}", text(&finding["mailed_at"]));
+    }
+    Ok(finding)
 }
 
-async fn mail_all(server: &ApiClient) -> anyhow::Result<()> {
+async fn mail_all(server: &ApiClient, json: bool) -> anyhow::Result<()> {
     let mut due = list(server, true, false).await?;
     due.retain(|finding| finding["mailed_at"].is_null() && finding["outcome"] != "resolved");
-    let mut failed = 0;
+    let mut mailed = Vec::new();
     for payment in due.iter().map(|finding| text(&finding["payment_id"])) {
-        if let Err(error) = mail(server, payment).await {
-            eprintln!("{payment}: {error:#}");
-            failed += 1;
+        match mail(server, payment, json).await {
+            Ok(finding) => mailed.push(finding),
+            Err(error) => eprintln!("{payment}: {error:#}"),
         }
     }
+    let failed = due.len() - mailed.len();
     if failed > 0 {
         bail!("{failed} of {} guests were not mailed; it is safe to repeat this command", due.len());
     }
-    println!("emails queued: {}", due.len());
-    Ok(())
+    output::print_either(json, &mailed, &format!("emails queued: {}", due.len()))
 }
 
 fn row(finding: &Value) -> Vec<String> {
@@ -152,7 +177,7 @@ fn row(finding: &Value) -> Vec<String> {
         field("payment_id"),
         field("kind").replace('_', " "),
         finding["outcome"].as_str().unwrap_or(waiting).to_owned(),
-        money(&finding["amount"]),
+        money(finding),
         field(hotel),
         finding["check_in"]
             .as_str()
@@ -164,7 +189,7 @@ fn row(finding: &Value) -> Vec<String> {
     ]
 }
 
-/// `129.00 EUR`; empty without an amount.
+/// The `amount` and `currency` of a record as `129.00 EUR`; empty without an amount.
 fn money(money: &Value) -> String {
     let (Some(amount), currency) = (money["amount"].as_u64(), text(&money["currency"])) else {
         return String::new();

@@ -8,6 +8,7 @@ use clap::Args;
 use local_files::Installation;
 use reqwest::Url;
 
+use super::output;
 use super::process::Incomplete;
 
 /// Timeout of the request.
@@ -30,6 +31,9 @@ pub struct Arguments {
     /// Check only whether it serves anything, for supervisors that restart it otherwise.
     #[arg(long, conflicts_with = "live")]
     ready: bool,
+    /// Print JSON: the `status` (`ok`, `degraded` or `down`, as the exit code) and a `detail`.
+    #[arg(long)]
+    json: bool,
 }
 
 /// Runs the command.
@@ -37,7 +41,20 @@ pub struct Arguments {
 /// # Errors
 /// When the server does not answer, or is not ready; the reason, on its own machine.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments { data, url, live, ready } = arguments;
+    let json = arguments.json;
+    let found = ask(arguments).await;
+    let (status, detail) = match &found {
+        Ok(text) => ("ok", text.clone()),
+        Err(error) => (if error.is::<Incomplete>() { "degraded" } else { "down" }, format!("{error:#}")),
+    };
+    if json || found.is_ok() {
+        output::print_either(json, &serde_json::json!({"status": status, "detail": detail}), &detail)?;
+    }
+    found.map(drop)
+}
+
+async fn ask(arguments: Arguments) -> anyhow::Result<String> {
+    let Arguments { data, url, live, ready, .. } = arguments;
     let given = url.or_else(|| std::env::var("AUBERGE_URL").ok().filter(|_| data.is_none()));
     let is_own = given.is_none();
     let url = match given {
@@ -63,8 +80,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     if let Some(notice) = text.strip_prefix("ready: ").filter(|_| !ready) {
         return Err(Incomplete(format!("the server is ready, but {}", notice.trim_end())).into());
     }
-    println!("{}", text.trim_end());
-    Ok(())
+    Ok(text.trim_end().to_owned())
 }
 
 fn is_loopback(url: &Url) -> bool {

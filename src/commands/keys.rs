@@ -48,6 +48,9 @@ pub enum Arguments {
         /// The settings file, for `from` and `dkim_selector` of [mail].
         #[arg(long, value_name = "FILE")]
         config: Option<std::path::PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
     },
     /// Rotate the cluster key, which protects links, sessions, stored secrets and backups.
     #[command(subcommand)]
@@ -79,7 +82,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Rotate { json, target } => {
             show(&target.sign_in().await?.post("/v1/keys", &json!({})).await?, json)
         }
-        Arguments::Dkim { file, config } => dkim(&file, config.as_deref()),
+        Arguments::Dkim { file, config, json } => dkim(&file, config.as_deref(), json),
         Arguments::Cluster(arguments) => cluster_key::run(arguments),
         Arguments::Withdraw { key, target } => {
             let server = target.sign_in().await?;
@@ -110,7 +113,7 @@ fn show(keys: &Keys, json: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn dkim(file: &std::path::Path, config: Option<&std::path::Path>) -> anyhow::Result<()> {
+fn dkim(file: &std::path::Path, config: Option<&std::path::Path>, json: bool) -> anyhow::Result<()> {
     let mut settings = server::settings::load(config)?;
     anyhow::ensure!(
         settings.fixed_in("mail").contains("from"),
@@ -121,6 +124,12 @@ fn dkim(file: &std::path::Path, config: Option<&std::path::Path>) -> anyhow::Res
     }
     settings.mail.dkim_key = Some(edge::text_file::read(file)?);
     server::mail::dkim(&settings)?;
+    if json {
+        let records = server::mail::dns_records(&settings).into_iter();
+        return output::print_json(
+            &records.map(|(name, value)| json!({"name": name, "value": value})).collect::<Vec<_>>(),
+        );
+    }
     println!(
         "Set AUBERGE_MAIL__DKIM_KEY_FILE={}, and add these TXT records. Keep a _dmarc record that you have.\n",
         file.display()

@@ -36,6 +36,18 @@ pub fn print_json<T: Serialize>(value: &T) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Prints `value` with `--json`, and otherwise `text`.
+///
+/// # Errors
+/// When standard output is closed.
+pub fn print_either<T: Serialize>(json: bool, value: &T, text: &str) -> anyhow::Result<()> {
+    if json {
+        return print_json(value);
+    }
+    println!("{text}");
+    Ok(())
+}
+
 /// Prints a table.
 pub fn print_table(head: &[&str], rows: Vec<Vec<String>>) {
     println!("{}", table(head, rows));

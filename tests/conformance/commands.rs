@@ -1,5 +1,6 @@
-//! Generates the command reference, `docs/commands.md`, from the `--help` texts of the binary.
+//! Generates the command reference, `docs/commands.md`, from the `--help` texts of the binary, and checks them for `--json`.
 
+use std::collections::BTreeSet;
 use std::process::{Command, Stdio};
 
 use crate::conformance::golden;
@@ -30,6 +31,38 @@ fn the_command_reference_is_up_to_date() {
     }
     let file = test_support::workspace().join("docs/commands.md");
     golden(&file, &format!("{INTRODUCTION}{contents}{sections}"));
+}
+
+/// The commands without `--json`, by the reason. Every addition must be deliberate.
+const WITHOUT_JSON: [(&str, &[&str]); 4] = [
+    ("runs until it is stopped", &["serve", "node", "bank"]),
+    ("writes a document in another format", &["openapi", "completions", "manual"]),
+    (
+        "only confirms its action, as the exit code does",
+        &["client revoke", "cluster release", "cluster skip", "keys withdraw", "user reset-second-factor"],
+    ),
+    (
+        "changes local files, and prints the next steps for a person",
+        &[
+            "cert init",
+            "cluster convert",
+            "keys cluster prepare",
+            "keys cluster retire",
+            "keys cluster rotate",
+            "restore",
+        ],
+    ),
+];
+
+#[test]
+fn every_command_that_reports_has_json() {
+    let mut commands = Vec::new();
+    collect(&[], &mut commands);
+    let has_json = |text: &str| text.lines().any(|line| line.split_whitespace().next() == Some("--json"));
+    let without = commands.iter().filter(|(_, text)| subcommands(text).is_empty() && !has_json(text));
+    let without: BTreeSet<&str> = without.map(|(name, _)| name.trim_start_matches("auberge ")).collect();
+    let allowed: BTreeSet<&str> = WITHOUT_JSON.iter().flat_map(|(_, names)| names.iter().copied()).collect();
+    assert_eq!(without, allowed, "the commands without --json, and the exceptions");
 }
 
 /// Collects the full name and the help text of a command and of all its subcommands.
