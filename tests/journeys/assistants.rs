@@ -160,6 +160,17 @@ async fn a_price_and_a_refund_have_to_be_those_that_the_guest_was_told() {
     assert_eq!((&held["status"], &held["hotel"]), (&json!("held"), &json!("Hotel Rzeka")));
     let again = done(&caller, "reserve_room", order("216.00 PLN")).await;
     assert_eq!(again["reservation_id"], held["reservation_id"]);
+    let stored = server
+        .admin()
+        .await
+        .get(&format!("/v1/reservations/{}", held["reservation_id"].as_str().unwrap()))
+        .await
+        .expect(200)
+        .json();
+    assert!(
+        held["booking_number"].is_string() && held["booking_number"] == stored["booking_number"],
+        "{held}"
+    );
 
     let pay = |card: &str| json!({ "reservation_id": held["reservation_id"], "test_card": card });
     let declined = done(&caller, "pay_reservation", pay("declined")).await;
@@ -201,7 +212,11 @@ async fn two_rooms_are_booked_without_paying_moved_and_reduced_to_one() {
             json!({ "reservation_id": id, "check_in": later.check_in, "check_out": later.check_out }),
             "600.00 PLN",
         ),
-        ("cancel_room", json!({ "reservation_id": id, "stay_id": "2" }), "300.00 PLN"),
+        (
+            "cancel_room",
+            json!({ "reservation_id": id, "stay_id": test_support::stay_id(&json!({ "id": id }), 2) }),
+            "300.00 PLN",
+        ),
     ] {
         arguments["agreed_cost"] = "nothing".into();
         let preview = done(caller, tool, arguments.clone()).await;

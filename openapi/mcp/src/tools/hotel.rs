@@ -80,7 +80,7 @@ impl Call for GetHotel {
     type Reply = Hotel;
 
     async fn call(self, visit: &Visit) -> Result<Hotel, Failed> {
-        Ok(visit.api.get(&["v1", "hotels", &self.hotel_id], &[]).await?)
+        Ok(visit.api.get(&["v1", "search", "hotels", &self.hotel_id], &[]).await?)
     }
 }
 

@@ -14,6 +14,7 @@ use crate::problem::Failed;
 #[derive(Debug, Deserialize)]
 pub(super) struct Stored {
     pub id: String,
+    pub booking_number: String,
     pub status: Status,
     pub hotel_id: String,
     pub room_type_id: String,
@@ -97,8 +98,10 @@ impl Status {
 
 #[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct Reservation {
-    /// The booking number: `rsv_…`.
+    /// For the other tools: `rsv_…`.
     reservation_id: String,
+    /// Tell the guest this number: the hotel and its emails use it.
+    booking_number: String,
     status: Status,
     /// The name of the hotel.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -160,7 +163,7 @@ impl Stored {
 
     /// With the name of the hotel, which is absent if it is not on sale any more.
     pub async fn shown(self, visit: &Visit) -> Reservation {
-        let hotel: Option<Named> = visit.api.get(&["v1", "hotels", &self.hotel_id], &[]).await.ok();
+        let hotel: Option<Named> = visit.api.get(&["v1", "search", "hotels", &self.hotel_id], &[]).await.ok();
         self.with_hotel(hotel.map(|hotel| hotel.name))
     }
 
@@ -175,6 +178,7 @@ impl Stored {
             next_step: self.payment.next_step(),
             stays: self.stays,
             reservation_id: self.id,
+            booking_number: self.booking_number,
             status: self.status,
             hotel,
             hotel_id: self.hotel_id,

@@ -206,8 +206,8 @@ struct HotelFound {
 
 #[derive(Deserialize)]
 struct HotelList {
-    city: Option<City>,
-    region: Option<City>,
+    searched_city: Option<City>,
+    searched_region: Option<City>,
     items: Vec<HotelItem>,
     nearby: Option<Vec<HotelItem>>,
     next_cursor: Option<String>,
@@ -223,9 +223,9 @@ struct HotelItem {
     distance_km: f64,
     approximate_position: bool,
     amenities: Vec<String>,
-    from: Money,
+    from_price: Money,
     total: Option<Money>,
-    offer: Option<CheapestOffer>,
+    cheapest_offer: Option<CheapestOffer>,
 }
 
 #[derive(Deserialize)]
@@ -249,14 +249,14 @@ impl Call for SearchHotels {
             let mut any = vec![("limit", "1".to_owned())];
             let kept = ["city", "near", "radius_km", "check_in", "check_out"];
             any.extend(query.iter().filter(|(name, _)| kept.contains(name)).cloned());
-            let first: HotelList = visit.api.get(&["v1", "hotels"], &any).await?;
+            let first: HotelList = visit.api.get(&["v1", "search", "hotels"], &any).await?;
             if let Some(hotel) = first.items.iter().chain(first.nearby.iter().flatten()).next() {
-                query.push(("max_price", minor_units(max_price, &hotel.from.currency).to_string()));
+                query.push(("max_price", minor_units(max_price, &hotel.from_price.currency).to_string()));
             }
         }
-        let found: HotelList = visit.api.get(&["v1", "hotels"], &query).await?;
+        let found: HotelList = visit.api.get(&["v1", "search", "hotels"], &query).await?;
         Ok(Hotels {
-            city: found.city.or(found.region).map(|place| place.name),
+            city: found.searched_city.or(found.searched_region).map(|place| place.name),
             nearby: found.nearby.map(|items| items.into_iter().map(HotelFound::from).collect()),
             hotels: found.items.into_iter().map(HotelFound::from).collect(),
             next_cursor: found.next_cursor,
@@ -296,9 +296,9 @@ impl SearchHotels {
 
 impl From<HotelItem> for HotelFound {
     fn from(item: HotelItem) -> Self {
-        let night_from = item.total.is_none().then(|| item.from.text());
+        let night_from = item.total.is_none().then(|| item.from_price.text());
         let (room, free_cancellation_until) = item
-            .offer
+            .cheapest_offer
             .map_or((None, None), |offer| (Some(offer.room_type_name), offer.free_cancellation_until));
         Self {
             hotel_id: item.id,
