@@ -38,7 +38,7 @@ impl Record {
         is(&self.owner) || (is_booker && !self.is_of_other_guest()) || self.is_read_in_full_by(caller)
     }
 
-    /// Whether `caller` may read its receipt and credit notes. Another guest's documents reveal that guest's
+    /// Whether `caller` may read its receipt and refund receipts. Another guest's documents reveal that guest's
     /// payments, so the booker cannot read them even after starting the payment.
     pub fn shows_documents_to(&self, caller: &Principal) -> bool {
         let is_private = self.is_of_other_guest() || self.is_withheld_from(caller);

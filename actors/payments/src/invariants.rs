@@ -6,7 +6,9 @@ use contracts::payments::{RefundReason, RefundStatus};
 use domain::{PaymentId, ReservationId};
 use group::View;
 
-use crate::state::{CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, PAYMENTS, RECEIPTS, Record, Stage, TEXTS};
+use crate::state::{
+    LAST_RECEIPT, LAST_REFUND_RECEIPT, PAYMENTS, RECEIPTS, REFUND_RECEIPTS, Record, Stage, TEXTS,
+};
 use crate::{comparison, numbers};
 
 /// The violations of all invariants.
@@ -16,7 +18,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     for (id, record) in view.all(&PAYMENTS) {
         found.extend(refunds_never_exceed_what_was_captured(id, &record));
         found.extend(success_has_an_intent_and_a_receipt(id, &record));
-        found.extend(each_refund_that_succeeded_has_a_credit_note(id, &record));
+        found.extend(each_refund_that_succeeded_has_a_refund_receipt(id, &record));
         found.extend(a_mismatch_is_refunded_in_full(id, &record));
         found.extend(replacements_of_refunds_exist(id, &record));
         found.extend(a_void_moves_no_money(id, &record));
@@ -28,7 +30,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         }
     }
     found.extend(numbers::have_no_gap(view, &RECEIPTS, &LAST_RECEIPT, "receipt"));
-    found.extend(numbers::have_no_gap(view, &CREDIT_NOTES, &LAST_CREDIT_NOTE, "credit note"));
+    found.extend(numbers::have_no_gap(view, &REFUND_RECEIPTS, &LAST_REFUND_RECEIPT, "refund receipt"));
     found.extend(comparison::waiting_for_staff(view));
     found.extend(crate::accounts::violations(view));
     found
@@ -70,30 +72,30 @@ fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option
 fn documents_have_their_texts_until_an_erasure(view: &View<'_>, record: &Record) -> Option<String> {
     let texts: Vec<_> = view.scan(&TEXTS, &(record.id,)).collect();
     let has_documents = record.receipt.is_some() && record.payable.is_some() && !record.is_erased;
-    let count = if has_documents { 1 + record.credit_notes.len() } else { 0 };
+    let count = if has_documents { 1 + record.refund_receipts.len() } else { 0 };
     let is_right = texts.len() == count && texts.iter().all(|(_, text)| !text.is_empty());
     (!is_right)
         .then(|| format!("{}: the text of a receipt is missing, or has outlasted an erasure", record.id))
 }
 
 /// Skips mismatched captures, which have no receipt to credit.
-fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) -> Option<String> {
+fn each_refund_that_succeeded_has_a_refund_receipt(id: PaymentId, record: &Record) -> Option<String> {
     record.receipt?;
     let credited: i64 = record
-        .credit_notes
+        .refund_receipts
         .iter()
         .map(|note| if note.reverses.is_some() { -note.amount } else { note.amount })
         .sum();
     let wrong = record.refunds.iter().find(|refund| {
-        let note = record.valid_credit_note(refund.id).map(|note| note.amount);
+        let note = record.valid_refund_receipt(refund.id).map(|note| note.amount);
         note != (refund.status == RefundStatus::Succeeded).then_some(refund.amount)
     });
     match wrong {
         Some(refund) => {
-            Some(format!("{id}: {} is {:?}, which its credit note contradicts", refund.id, refund.status))
+            Some(format!("{id}: {} is {:?}, which its refund receipt contradicts", refund.id, refund.status))
         }
         None if credited != record.refunded() => {
-            Some(format!("{id}: credit notes of {credited} for refunds of {}", record.refunded()))
+            Some(format!("{id}: refund receipts of {credited} for refunds of {}", record.refunded()))
         }
         None => None,
     }

@@ -16,7 +16,7 @@
 //!   charge is made if the bank already has one with the same key;
 //! - a charge whose booking was lost is refunded only by staff, and the booking holds its rooms until staff decides;
 //! - receipt numbers in a series have no gaps: each is assigned in the turn that records the success;
-//! - credit note numbers in a series have no gaps, and a payment's credit notes add up to the refunded
+//! - refund receipt numbers in a series have no gaps, and a payment's refund receipts add up to the refunded
 //!   amount;
 //! - every captured payment has a receipt and an intent, unless the hotel took it itself;
 //! - a live store never changes its bank mode;
@@ -35,7 +35,6 @@ mod apply;
 mod bank;
 mod bank_effects;
 mod comparison;
-mod credit_note;
 mod description;
 mod disputes;
 mod effects;
@@ -49,6 +48,7 @@ mod query;
 mod receipt;
 mod reconcile;
 mod record;
+mod refund_receipt;
 mod repeated_charge;
 pub mod rest;
 mod retrieve;
@@ -243,7 +243,7 @@ impl Service for Payments {
             | Query::GetReceipt(_)
             | Query::FindGuestPayments(_)
             | Query::ListGuestPayments(_)
-            | Query::GetCreditNote(_)
+            | Query::GetRefundReceipt(_)
             | Query::GetBankMode(_)
             | Query::GetReconciledUntil(_)
             | Query::AreRecorded(_)

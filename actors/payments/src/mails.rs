@@ -15,7 +15,7 @@ use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::{Value, json};
 
 use crate::state::{self, PAYMENTS, Record};
-use crate::{credit_note, receipt};
+use crate::{receipt, refund_receipt};
 
 /// The deadline for rendering a receipt.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -76,7 +76,7 @@ impl Mails {
         outcome(self.send_receipt(context, payment).await)
     }
 
-    /// Sends the notice of a refund with its credit note.
+    /// Sends the notice of a refund with its refund receipt.
     pub(crate) async fn refund(
         &self,
         context: &EffectContext,
@@ -130,27 +130,28 @@ impl Mails {
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let mut data = Self::data(&record, &contact)?;
         self.add_brand(context, &record, &mut data).await?;
-        let mut credit_note = None;
+        let mut refund_receipt = None;
         let mut attachments = Vec::new();
-        // A mismatched capture has no receipt, so its refund has no credit note.
+        // A mismatched capture has no receipt, so its refund has no refund receipt.
         if record.receipt.is_some() {
-            // Without a valid credit note, the refund is being retried. Another email follows when it
+            // Without a valid refund receipt, the refund is being retried. Another email follows when it
             // succeeds.
-            let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
-            let number = state::credit_note_number(note.number);
-            let note =
-                issued(context, &record, |view, record| credit_note::credit_note(view, record, &number))
-                    .await?;
-            let document = document(context, pdf::CREDIT_NOTE, note, &data["brand"]).await?;
+            let Some(note) = record.valid_refund_receipt(id) else { return Ok(()) };
+            let number = state::refund_receipt_number(note.number);
+            let note = issued(context, &record, |view, record| {
+                refund_receipt::refund_receipt(view, record, &number)
+            })
+            .await?;
+            let document = document(context, pdf::REFUND_RECEIPT, note, &data["brand"]).await?;
             attachments.push(attachment(GuestFile::RefundReceipt.name(contact.locale(), &number), document));
-            credit_note = Some(number);
+            refund_receipt = Some(number);
         }
         let locale = contact.locale();
         for_mail(locale, &contact, &mut data);
         data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         data["refund"] = json!({
             "amount": refund.amount.amount,
-            "credit_note": credit_note,
+            "refund_receipt": refund_receipt,
             "reason": match receipt::reason_key(&refund.reason) {
                 "" => receipt::reason_text(&refund.reason),
                 key => text!(locale, key),
@@ -258,7 +259,7 @@ fn attachment(name: String, bytes: Vec<u8>) -> Attachment {
     Attachment { name, content_type: "application/pdf".to_owned(), bytes }
 }
 
-/// Reads a receipt or a credit note.
+/// Reads a receipt or a refund receipt.
 async fn issued(
     context: &EffectContext,
     record: &Record,

@@ -1,4 +1,4 @@
-//! Issues the numbers of a hotel's receipts and credit notes.
+//! Issues the numbers of a hotel's receipts and refund receipts.
 
 use std::collections::BTreeMap;
 

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use contracts::payments::GuestPayment;
 use contracts::payments::{
-    Answer, GetCreditNote, GetPayment, GetReceipt, ListPayments, ListReservationPayments, Payment,
+    Answer, GetPayment, GetReceipt, GetRefundReceipt, ListPayments, ListReservationPayments, Payment,
     PaymentCursor, PaymentPage, PaymentStatus, Query, Receipt, Refusal,
 };
 use contracts::privacy::Scanned;
@@ -15,8 +15,8 @@ use protocol::{Principal, Timestamp};
 
 use crate::access;
 use crate::comparison;
-use crate::credit_note;
 use crate::receipt;
+use crate::refund_receipt;
 use crate::state::{
     ALL, ATTENTION, BANK, CHANGED, EPOCH, LISTS, OF_RESERVATION, PAYMENTS, RECONCILED, RECONCILIATION,
     Record, reader_key,
@@ -50,7 +50,7 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
             records.map(|record| with_guest(view, &record)).collect::<Vec<_>>().into()
         }
         Query::GetBankMode(_) => view.get(&BANK, &0).into(),
-        Query::GetCreditNote(request) => get_credit_note(view, caller, &request)?.into(),
+        Query::GetRefundReceipt(request) => get_refund_receipt(view, caller, &request)?.into(),
         Query::GetReconciledUntil(_) => {
             view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation()).into()
         }
@@ -109,8 +109,12 @@ fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Res
     receipt::receipt(view, &with_documents(view, caller, request.payment)?)
 }
 
-fn get_credit_note(view: &View<'_>, caller: &Principal, request: &GetCreditNote) -> Result<Receipt, Refusal> {
-    credit_note::credit_note(view, &with_documents(view, caller, request.payment)?, &request.number)
+fn get_refund_receipt(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetRefundReceipt,
+) -> Result<Receipt, Refusal> {
+    refund_receipt::refund_receipt(view, &with_documents(view, caller, request.payment)?, &request.number)
 }
 
 /// The payment, if the caller may read its documents.

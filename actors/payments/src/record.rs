@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{
-    Attention, BankMode, BookedRooms, CapturedPayment, CreditNote, DisputeStatus, DisputeSums,
-    EnteredPayment, HotelMethod, PaidOut, Payment, PaymentStatus, Refund, RefundReason, RefundStatus,
+    Attention, BankMode, BookedRooms, CapturedPayment, DisputeStatus, DisputeSums, EnteredPayment,
+    HotelMethod, PaidOut, Payment, PaymentStatus, Refund, RefundReason, RefundReceipt, RefundStatus,
     RefundSums,
 };
 use domain::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::Timestamp;
 
 use crate::state::{
-    CreditNoteRow, Record, RefundRow, Stage, TimelineEvent, credit_note_number, limits, receipt_number,
+    Record, RefundReceiptRow, RefundRow, Stage, TimelineEvent, limits, receipt_number, refund_receipt_number,
 };
 
 impl Record {
@@ -40,7 +40,7 @@ impl Record {
             succeeded_at: None,
             timeline: Vec::new(),
             version: 0,
-            credit_notes: Vec::new(),
+            refund_receipts: Vec::new(),
             cancelling: None,
             mismatch: None,
             changed_at: created_at,
@@ -179,9 +179,9 @@ impl Record {
             .sum()
     }
 
-    /// The credit note of a refund, unless it was reversed.
-    pub fn valid_credit_note(&self, refund: RefundId) -> Option<&CreditNoteRow> {
-        let last = self.credit_notes.iter().rfind(|note| note.refund == refund);
+    /// The refund receipt of a refund, unless it was reversed.
+    pub fn valid_refund_receipt(&self, refund: RefundId) -> Option<&RefundReceiptRow> {
+        let last = self.refund_receipts.iter().rfind(|note| note.refund == refund);
         last.filter(|note| note.reverses.is_none())
     }
 
@@ -291,8 +291,8 @@ impl Record {
             test: self.mode.map(BankMode::is_test),
             timeline: self.timeline.iter().map(|(at, event)| (*at, event.to_string())).collect(),
             version: self.version,
-            credit_notes: self.currency().map_or_else(Vec::new, |currency| {
-                self.credit_notes.iter().map(|note| note.to_credit_note(currency)).collect()
+            refund_receipts: self.currency().map_or_else(Vec::new, |currency| {
+                self.refund_receipts.iter().map(|note| note.to_refund_receipt(currency)).collect()
             }),
             attention: self.attention(),
             cancelling: self.stage.is_open() && self.cancelling.is_some(),
@@ -358,14 +358,14 @@ impl RefundRow {
     }
 }
 
-impl CreditNoteRow {
-    pub fn to_credit_note(self, currency: domain::Currency) -> CreditNote {
-        CreditNote {
-            number: credit_note_number(self.number),
+impl RefundReceiptRow {
+    pub fn to_refund_receipt(self, currency: domain::Currency) -> RefundReceipt {
+        RefundReceipt {
+            number: refund_receipt_number(self.number),
             refund: self.refund,
             amount: Money::new(self.amount, currency),
             issued_at: self.issued_at,
-            reverses: self.reverses.map(credit_note_number),
+            reverses: self.reverses.map(refund_receipt_number),
         }
     }
 }

@@ -8,17 +8,17 @@ mod disputes;
 mod documents;
 mod findings;
 mod problems;
+mod requests;
 mod types;
 mod void;
 
 use std::sync::Arc;
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
     ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund, RetryRefund, SettleRefund,
 };
-use contracts::reservations::{RecordPayment, StartPayment};
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
@@ -34,14 +34,14 @@ use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
 pub use account::AccountApi;
 pub use card_form::CardFormApi;
-pub use disputes::{Dispute, DisputeDecision, DisputeOutcome, DisputeStatus};
+pub use disputes::{Dispute, DisputeStatus};
 pub use documents::DocumentsApi;
-pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
+pub use findings::{Finding, FindingKind, FindingOutcome, FindingsApi};
 pub use problems::ALL;
 use problems::{payment_failure_problem, payment_problem};
+use requests::{DisputeDecision, DisputeOutcome, PaymentCreate, RefundCreate, RefundSettle};
 pub use types::{
-    Attention, CreditNote, NextAction, PartAmount, Payment, PaymentCreate, PaymentFailure, PaymentMethod,
-    PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
+    Attention, NextAction, Payment, PaymentFailure, PaymentStatus, Refund, RefundReceipt, RefundStatus,
 };
 pub use void::VoidApi;
 
@@ -200,60 +200,19 @@ impl Api {
         #[oai(scope = "scope::PAYMENTS_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
         #[oai(name = "Prefer")] prefer: Header<Prefer>,
         request_head: &poem::Request,
-        new: Json<PaymentCreate>,
+        new: Body<PaymentCreate>,
     ) -> Result<PreferenceApplied<Created<Payment>>, ApiError> {
-        let PaymentCreate {
-            reservation_id,
-            payment_method: PaymentMethod(payment_method),
-            return_url,
-            amount,
-            invoice_id,
-            payer,
-            value_date,
-        } = new.0;
-        let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
+        let new = new.0;
+        let reservation = new.reservation_id;
         let unkeyed = caller.call();
-        let call = caller.call().part(&reservation_id);
-        let method = self.entered_method(&unkeyed, reservation, &payment_method).await?;
-        if value_date.is_some() && method.is_none() {
-            return Err(ApiError::invalid("/value_date", "only for the payment methods of staff"));
-        }
-        let mut amount = self.amount(&unkeyed, reservation, amount).await?;
-        let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
-        let mut payer = payer.map(api_types::Payer::into_contract).transpose()?;
-        if payer.is_some_and(|payer| payer.company().is_some()) {
-            return Err(ApiError::invalid(
-                "/payer",
-                "a company pays on its own account, not on the reservation",
-            ));
-        }
-        if invoice.is_some() {
-            let found = self.reservation(&unkeyed, reservation).await?;
-            let named = found.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
-            let named =
-                named.filter(|(one, _)| payer.is_none_or(|payer| payer == found.payer_of_invoice(one)));
-            let Some((one, _)) = named.filter(|_| method.is_some()) else {
-                let why =
-                    "must be a valid invoice of the reservation and the payer, paid by a method of the hotel";
-                return Err(ApiError::invalid("/invoice_id", why));
-            };
-            payer = Some(found.payer_of_invoice(one));
-            // Use the amount invoiced as due, not the open balance, which would differ if the request were
-            // repeated.
-            amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
-        }
+        let call = caller.call().part(&reservation.to_string());
         let client = &self.client;
-        let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
-        let opened = if let Some(method) = method {
-            let mode = self.settings.mode;
-            let value_date = value_date.map(api_types::contract_date);
-            let taken = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
-            pay_at_hotel(client, &call, taken).await
-        } else {
+        let wait = prefer.0.wait.filter(|_| new.is_by_card()).map(|wait| wait.min(flow::WAIT_MAX));
+        let opened = if new.is_by_card() {
             let limits = (&self.settings.visitor_limits, edge::ClientAddress::of(request_head));
-            let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
-            let start = StartPayment { reservation, payment_method, return_url, amount, payer };
-            pay_by_card(client, &call, limits, start).await
+            pay_by_card(client, &call, limits, self.by_card(&unkeyed, new).await?).await
+        } else {
+            pay_at_hotel(client, &call, self.taken(&unkeyed, new).await?).await
         };
         let payment = opened.map_err(not_started)?;
         let started = flow::wait_for(client, &call, payment, wait.unwrap_or(flow::WAIT_MAX)).await;
@@ -306,7 +265,7 @@ impl Api {
     /// Refund a payment
     ///
     /// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
-    /// `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+    /// `beyond_credit` or `line_numbers`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
     /// counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
@@ -315,23 +274,15 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
-        new: Json<RefundCreate>,
+        new: Body<RefundCreate>,
     ) -> Result<Created<Refund>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        if let Some(currency) = new.0.amount.as_ref().and_then(|amount| amount.currency.as_ref()) {
-            let paid = self.call(&caller.call(), GetPayment { payment }).await?.amount;
-            if paid.is_some_and(|paid| paid.currency.code() != currency) {
-                return Err(ApiError::unprocessable("/amount/currency", "not the currency of the payment"));
-            }
-        }
         let call = caller.call();
-        let amount = new.0.amount.map(|amount| amount.amount);
-        let reason = new.0.reason.unwrap_or_default();
-        let method = self.hotel_method(&call, payment, new.0.payment_method, "/payment_method").await?;
+        let RefundCreate { amount, reason, beyond_credit, payment_method, line_numbers } = new.0;
+        let method = self.hotel_method(&call, payment, payment_method).await?;
         let request = RequestRefund { payment, amount, reason, method, expect: None };
-        let beyond_credit = new.0.beyond_credit.map(|choice| choice.0);
-        let choice = RefundChoice { beyond_credit, lines: new.0.lines.unwrap_or_default(), expect };
+        let choice = RefundChoice { beyond_credit, lines: line_numbers, expect };
         let id = use_cases::payments::refund(&self.client, &call, request, choice).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -383,14 +334,14 @@ impl Api {
         payment_id: Path<String>,
         /// The refund that failed
         refund_id: Path<String>,
-        settlement: Json<RefundSettle>,
+        settlement: Body<RefundSettle>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let request = SettleRefund {
             payment,
             refund: api_types::id_in_path(&refund_id)?,
-            method: self.hotel_method(&caller.call(), payment, settlement.0.method, "/method").await?,
+            method: self.hotel_method(&caller.call(), payment, settlement.0.payment_method).await?,
             note: settlement.0.note,
             expect,
             checked: None,
@@ -413,7 +364,7 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
-        decision: Json<DisputeDecision>,
+        decision: Body<DisputeDecision>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::Account;
 use crate::numbers::{Documents, LastNumber, Number};
-pub(crate) use payment::{CreditNoteRow, Record, RefundRow, Stage, TimelineEvent};
+pub(crate) use payment::{Record, RefundReceiptRow, RefundRow, Stage, TimelineEvent};
 
 /// The reader in [`LISTS`] that has all payments: administrators, and the comparison with reservations.
 pub(crate) const ALL: u64 = 0;
@@ -85,18 +85,18 @@ group::trees!(
         }),
     )
     .finished();
-    /// Payments by credit note number.
-    pub(crate) const CREDIT_NOTES: Documents = Index::new(
+    /// Payments by refund receipt number.
+    pub(crate) const REFUND_RECEIPTS: Documents = Index::new(
         48,
-        "credit notes",
+        "refund receipts",
         &PAYMENTS.entries(|id, record| {
-            let notes = record.credit_notes.iter().filter_map(|note| Some((record.hotel()?, note.number)));
+            let notes = record.refund_receipts.iter().filter_map(|note| Some((record.hotel()?, note.number)));
             notes.map(|(hotel, number)| ((hotel, number.series, number.position), *id)).collect::<Vec<_>>()
         }),
     )
     .finished();
 
-    /// The texts of a payment's documents as they were issued: under 0 its receipt, and from 1 its credit notes. They are personal data.
+    /// The texts of a payment's documents as they were issued: under 0 its receipt, and from 1 its refund receipts. They are personal data.
     /// Not an index, because a later release would word them differently.
     pub(crate) const TEXTS: Tree<(PaymentId, u32), String> =
         Tree::new(60, "texts of receipts").by_slot(|(payment, _)| payment.slot()).finished();
@@ -104,9 +104,9 @@ group::trees!(
     /// The last receipt number of a hotel.
     pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> =
         Tree::new(39, "last receipt of a hotel").by_slot(|hotel| hotel.slot());
-    /// The last credit note number of a hotel.
-    pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, LastNumber> =
-        Tree::new(49, "last credit note of a hotel").by_slot(|hotel| hotel.slot());
+    /// The last refund receipt number of a hotel.
+    pub(crate) const LAST_REFUND_RECEIPT: Tree<HotelId, LastNumber> =
+        Tree::new(49, "last refund receipt of a hotel").by_slot(|hotel| hotel.slot());
     /// Under key 0: the store's bank mode. It never changes once it is live.
     pub(crate) const BANK: Tree<u8, BankMode> = Tree::new(40, "bank").in_every_shard(|mode, _| mode);
 
@@ -222,7 +222,7 @@ pub(crate) fn receipt_number(number: Number) -> String {
     format!("R-{number}")
 }
 
-/// The number of a credit note in its printed form.
-pub(crate) fn credit_note_number(number: Number) -> String {
-    format!("CN-{number}")
+/// The number of a refund receipt in its printed form.
+pub(crate) fn refund_receipt_number(number: Number) -> String {
+    format!("RF-{number}")
 }

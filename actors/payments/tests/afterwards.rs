@@ -303,7 +303,7 @@ fn a_partner_gets_neither_the_card_nor_the_receipt_of_a_payment_by_others() {
 }
 
 #[test]
-fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
+fn a_receipt_is_never_changed_and_a_refund_has_a_refund_receipt() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 1000);
     let open = confirming(&bench, 2, 100);
@@ -314,7 +314,11 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     let Ok(Some(refund)) = bench.call(&from_reservations(), cancelled(payment, 400)) else { panic!() };
     bench.advance_secs(60);
     settle(&bench, payment, refund, RefundStatus::Pending);
-    assert_eq!(read(&bench, payment).credit_notes, [], "nothing is credited before the bank has refunded it");
+    assert_eq!(
+        read(&bench, payment).refund_receipts,
+        [],
+        "nothing is credited before the bank has refunded it"
+    );
     settle(&bench, payment, refund, RefundStatus::Succeeded);
     assert_eq!(receipt(payment), before);
     let Ok(Receipt { number, data_json, .. }) = receipt(payment) else { panic!() };
@@ -330,14 +334,14 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!(data["booking"]["room"], "2 × Double, Flexible");
     assert_eq!(data.get("taxes"), None, "only invoices state tax");
     let note = |who: &protocol::Principal, payment, number: &str| {
-        let request = GetCreditNote { payment, number: number.into() };
+        let request = GetRefundReceipt { payment, number: number.into() };
         bench.call(who, request)
     };
-    assert_eq!(note(&guest(), payment, "CN-000002"), Err(Refusal::NoSuchCreditNote));
-    assert_eq!(note(&guest(), open, "CN-000001"), Err(Refusal::NoSuchCreditNote));
-    assert_eq!(note(&stranger(), payment, "CN-000001"), Err(Refusal::NoSuchPayment));
-    let Ok(Receipt { number, data_json, .. }) = note(&guest(), payment, "CN-000001") else { panic!() };
-    assert_eq!(number, "CN-000001");
+    assert_eq!(note(&guest(), payment, "RF-000002"), Err(Refusal::NoSuchRefundReceipt));
+    assert_eq!(note(&guest(), open, "RF-000001"), Err(Refusal::NoSuchRefundReceipt));
+    assert_eq!(note(&stranger(), payment, "RF-000001"), Err(Refusal::NoSuchPayment));
+    let Ok(Receipt { number, data_json, .. }) = note(&guest(), payment, "RF-000001") else { panic!() };
+    assert_eq!(number, "RF-000001");
     let data: serde_json::Value = serde_json::from_str(&data_json).expect("JSON");
     assert_eq!(data["receipt"]["number"], "R-000001");
     assert_eq!(data["hotel"]["vat_id"], "DE111111111");
@@ -359,9 +363,9 @@ fn receipts_keep_their_texts_until_an_erasure_that_keeps_no_documents() {
     }
     let texts = || {
         assert_invariants(&bench);
-        let note = |number: &str| bench.call(&admin(), GetCreditNote { payment, number: number.into() });
+        let note = |number: &str| bench.call(&admin(), GetRefundReceipt { payment, number: number.into() });
         let receipt = bench.call(&admin(), GetReceipt { payment });
-        [receipt, note("CN-000001"), note("CN-000002")].map(|document| document.unwrap().text)
+        [receipt, note("RF-000001"), note("RF-000002")].map(|document| document.unwrap().text)
     };
     let erase = |keeps_documents| {
         let request = ErasePayer {
@@ -384,7 +388,7 @@ fn receipts_keep_their_texts_until_an_erasure_that_keeps_no_documents() {
 }
 
 #[test]
-fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
+fn refund_receipts_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     let bench = bench();
     let (one, two) = (succeeded(&bench, 1, 1000), succeeded(&bench, 2, 500));
     let ask = |payment, amount| {
@@ -396,7 +400,7 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
             .expect("a refund")
     };
     let numbers = |payment| {
-        let notes = read(&bench, payment).credit_notes.into_iter();
+        let notes = read(&bench, payment).refund_receipts.into_iter();
         notes.map(|note| (note.number, note.amount.amount, note.reverses)).collect::<Vec<_>>()
     };
     let numbered = |number: &str, amount: i64, reverses: Option<&str>| {
@@ -412,16 +416,16 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     settle(&bench, one, first, RefundStatus::Succeeded);
     let second = ask(one, Some(667));
     settle(&bench, one, second, RefundStatus::Succeeded);
-    assert_eq!(numbers(one), [numbered("CN-000001", 333, None), numbered("CN-000003", 667, None)]);
-    assert_eq!(numbers(two), [numbered("CN-000002", 500, None)]);
-    // Days later the guest's bank returns the money: the number stays, and another credit note reverses the first one.
+    assert_eq!(numbers(one), [numbered("RF-000001", 333, None), numbered("RF-000003", 667, None)]);
+    assert_eq!(numbers(two), [numbered("RF-000002", 500, None)]);
+    // Days later the guest's bank returns the money: the number stays, and another refund receipt reverses the first one.
     settle(&bench, one, first, RefundStatus::Failed);
-    assert_eq!(numbers(one).last(), Some(&numbered("CN-000004", 333, Some("CN-000001"))));
+    assert_eq!(numbers(one).last(), Some(&numbered("RF-000004", 333, Some("RF-000001"))));
     assert_invariants(&bench);
     if read(&bench, one).refunds.iter().all(|refund| refund.status != RefundStatus::Pending) {
         let again = ask(one, Some(333));
         settle(&bench, one, again, RefundStatus::Succeeded);
-        assert_eq!(numbers(one).last(), Some(&numbered("CN-000005", 333, None)));
+        assert_eq!(numbers(one).last(), Some(&numbered("RF-000005", 333, None)));
     }
     assert_invariants(&bench);
 }

@@ -158,7 +158,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let reservation = served.world.hold(1, euros(10_700));
     let (status, payment) = served.pay(reservation, "pm_card_visa", None).await;
     assert_eq!((status, &payment["status"]), (201, &json!("succeeded")), "{payment}");
-    assert_eq!(payment["amount"], json!({"amount": 10_700, "currency": "EUR"}));
+    assert_eq!((&payment["amount"], &payment["currency"]), (&json!(10_700), &json!("EUR")));
     assert_eq!((&payment["receipt_number"], &payment["test"]), (&json!("R-000001"), &json!(true)));
     let path = format!("/v1/payments/{}", payment["id"].as_str().expect("an id"));
 
@@ -191,10 +191,23 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     assert_eq!(served.send(&guest(), "POST", &refunds, None, Some(json!({}))).await.0, 403);
     let other = staff(domain::HotelId::of_reference("other"));
     assert_eq!(served.send(&other, "POST", &refunds, None, Some(json!({}))).await.0, 404);
-    let dollars = json!({"amount": {"amount": 1, "currency": "USD"}});
-    assert_eq!(served.send(&admin(), "POST", &refunds, None, Some(dollars)).await.0, 422);
-    let in_euros = json!({"amount": -1, "currency": "EUR"});
-    for (amount, pointer) in [(json!(0), "/amount"), (json!(-1), "/amount"), (in_euros, "/amount/amount")] {
+    let all_wrong = json!({"amount": 0, "currency": "USD", "payment_method": "Cash", "line_numbers": []});
+    let (status, problem) = served.send(&admin(), "POST", &refunds, None, Some(all_wrong)).await;
+    let errors = problem["errors"].as_array().expect("errors");
+    assert_eq!(
+        (status, errors.iter().map(|error| json!([error["pointer"], error["code"]])).collect::<Value>()),
+        (
+            400,
+            json!([
+                ["/currency", "unknown-member"],
+                ["/amount", "out-of-range"],
+                ["/payment_method", "not-a-payment-method"],
+                ["/line_numbers", "too-few"]
+            ])
+        )
+    );
+    let in_euros = json!({"amount": 1, "currency": "EUR"});
+    for (amount, pointer) in [(json!(0), "/amount"), (json!(-1), "/amount"), (in_euros, "/amount")] {
         let (status, problem) =
             served.send(&admin(), "POST", &refunds, None, Some(json!({"amount": amount}))).await;
         assert_eq!((status, &problem["errors"][0]["pointer"]), (400, &json!(pointer)), "{problem}");
@@ -205,8 +218,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     served.world.reservations.state().credit = Some(200);
     let (status, problem) = served.send(&admin(), "POST", &refunds, None, Some(json!({"amount": 700}))).await;
     assert!(status == 422 && problem.to_string().contains("/beyond_credit"), "{problem}");
-    let some =
-        json!({"amount": {"amount": 700, "currency": "EUR"}, "reason": "Noise", "beyond_credit": "discount"});
+    let some = json!({"amount": 700, "reason": "Noise", "beyond_credit": "discount"});
     let (status, refund) =
         served.send(&staff(hotel()), "POST", &refunds, Some("refund-key-1"), Some(some.clone())).await;
     assert_eq!(
@@ -227,31 +239,31 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
         (&payment["status"], &payment["refunded"]["amount"]),
         (&json!("partially_refunded"), &json!(700))
     );
-    // The receipt is as it was, and the refund has a credit note.
+    // The receipt is as it was, and the refund has a refund receipt.
     let (status, again) = served.send(&guest(), "GET", &format!("{path}/receipt.pdf"), None, None).await;
     assert_eq!((status, again.as_str()), (200, Some(receipt.as_str())));
-    let notes = format!("{path}/credit-notes");
+    let notes = format!("{path}/refund-receipts");
     let (status, listed) = served.send(&guest(), "GET", &notes, None, None).await;
     assert_eq!((status, listed["items"].as_array().map(Vec::len)), (200, Some(1)), "{listed}");
     let note = &listed["items"][0];
-    assert_eq!((&note["number"], &note["refund_id"]), (&json!("CN-000001"), &refund["id"]));
-    assert_eq!((&note["amount"], &payment["credit_notes"]), (&refund["amount"], &listed["items"]));
-    let document = format!("{notes}/CN-000001/credit-note.pdf");
+    assert_eq!((&note["number"], &note["refund_id"]), (&json!("RF-000001"), &refund["id"]));
+    assert_eq!((&note["amount"], &payment["refund_receipts"]), (&refund["amount"], &listed["items"]));
+    let document = format!("{notes}/RF-000001/refund-receipt.pdf");
     let (status, text) = served.send(&guest(), "GET", &document, None, None).await;
     let text = text.as_str().expect("a file");
-    assert!(status == 200 && text.starts_with("%PDF credit-note"), "{text}");
+    assert!(status == 200 && text.starts_with("%PDF refund-receipt"), "{text}");
     assert!(text.contains("R-000001") && text.contains("Noise"), "{text}");
     for (who, path, expect) in [
         (&stranger(), &document, 404),
         (&stranger(), &notes, 404),
         (&other, &document, 404),
-        (&guest(), &format!("{notes}/CN-000002/credit-note.pdf"), 404),
+        (&guest(), &format!("{notes}/RF-000002/refund-receipt.pdf"), 404),
     ] {
         assert_eq!(served.send(who, "GET", path, None, None).await.0, expect, "{path}");
     }
     let mailed = || {
         let mails = served.world.mails();
-        mails.into_values().find(|mail| mail.contains("refund-receipt-CN-000001.pdf"))
+        mails.into_values().find(|mail| mail.contains("refund-receipt-RF-000001.pdf"))
     };
     let mut mail = mailed();
     let begun = Instant::now();
@@ -292,9 +304,13 @@ async fn an_unpayable_reservation_is_refused_and_a_declined_card_is_a_payment() 
             "/payment_method",
             json!({"reservation_id": reservation.to_string(), "payment_method": "4242424242424242"}),
         ),
+        (
+            "/value_date",
+            json!({"reservation_id": reservation.to_string(), "payment_method": "pm_card_visa", "value_date": "2026-01-01"}),
+        ),
     ] {
         let (status, problem) = served.send(&guest(), "POST", "/v1/payments", None, Some(body)).await;
-        assert_eq!(status, 400, "{field}: {problem}");
+        assert_eq!((status, &problem["errors"][0]["pointer"]), (400, &json!(field)), "{problem}");
         assert!(!problem.to_string().contains("4242"), "{problem}");
     }
 }
@@ -520,7 +536,7 @@ async fn the_webhook_of_a_dispute_reaches_its_payment() {
         payment = served.send(&admin(), "GET", &path, None, None).await.1;
     }
     let dispute = &payment["disputes"][0];
-    assert_eq!((&dispute["status"], &dispute["amount"]["amount"]), (&json!("needs_response"), &json!(900)));
+    assert_eq!((&dispute["status"], &dispute["amount"]), (&json!("needs_response"), &json!(900)));
     assert!(dispute["response_due_at"].is_string() && dispute["funds_withdrawn"] == true, "{dispute}");
     let (status, problem) =
         served.send(&admin(), "POST", &format!("{path}/refunds"), None, Some(json!({}))).await;

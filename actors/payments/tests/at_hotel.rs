@@ -89,7 +89,7 @@ fn staff_pays_out_at_once_and_an_order_makes_nothing() {
     bench.call(&desk, payout(payment, Some(5_000), None)).unwrap();
     assert_eq!(sums(&bench), (RefundSums { refunded: 5_000, ..RefundSums::default() }, vec![]));
     let before = read();
-    assert_eq!((before.status, before.credit_notes.len()), (PaymentStatus::PartiallyRefunded, 1));
+    assert_eq!((before.status, before.refund_receipts.len()), (PaymentStatus::PartiallyRefunded, 1));
     let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
     let order = RefundPayment { payment, reservation: reservation(1), amount, reason };
     assert_eq!(bench.call(&from_reservations(), order), Ok(None));
@@ -99,7 +99,7 @@ fn staff_pays_out_at_once_and_an_order_makes_nothing() {
     let paid_out = vec![PaidOut { method: HotelMethod::BankTransfer, amount: 15_000 }];
     assert_eq!(sums(&bench), (RefundSums { refunded: 20_000, ..RefundSums::default() }, paid_out));
     assert_eq!((read().status, read().attention), (PaymentStatus::Refunded, vec![]));
-    let note = bench.call(&desk, GetCreditNote { payment, number: "CN-000002".into() }).unwrap();
+    let note = bench.call(&desk, GetRefundReceipt { payment, number: "RF-000002".into() }).unwrap();
     assert!(note.data_json.contains("method-bank-transfer"), "{}", note.data_json);
     assert!(bench.effects().is_empty(), "nothing is requested from the bank");
     let by_card = payout(succeeded(&bench, 2, 1_000), None, Some(HotelMethod::Cash));
@@ -164,7 +164,7 @@ fn a_void_marks_the_receipt_and_moves_no_money() {
     };
     assert_eq!((bench.sent::<Reservations>(), bench.effects()), (vec![voided.into()], vec![]));
     let found = bench.call(&desk, GetPayment { payment }).unwrap();
-    assert_eq!((found.status, found.refunded, found.credit_notes), (PaymentStatus::Voided, 0, vec![]));
+    assert_eq!((found.status, found.refunded, found.refund_receipts), (PaymentStatus::Voided, 0, vec![]));
     let booker = protocol::Principal { subject: "cli_partner".into(), ..guest() };
     let shown = bench.call(&booker, GetPayment { payment }).unwrap().void_reason;
     assert_eq!((found.void_reason.as_deref(), shown.as_deref()), (Some("Wrong button"), Some("")));
@@ -260,7 +260,7 @@ fn credit_moves_in_one_turn_without_the_bank_and_a_void_takes_it_back() {
             .any(|one| matches!(one, Command::RefundChanged(back) if back.sums == RefundSums::default()))
     );
     let found = read(source);
-    assert_eq!((found.refunded, found.attention, found.credit_notes.len()), (0, vec![], 2));
+    assert_eq!((found.refunded, found.attention, found.refund_receipts.len()), (0, vec![], 2));
 
     let third = move_credit();
     bench.call(&desk, payout(third, None, None)).unwrap();

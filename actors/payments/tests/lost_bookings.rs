@@ -116,14 +116,14 @@ fn no_number_is_given_to_two_documents_however_often_a_state_is_set_back() {
         report(bench, payment, BankReport::Refund { refund, status: RefundStatus::Succeeded });
         assert_invariants(bench);
         let found = read(bench, payment);
-        [found.receipt_number.expect("a receipt"), found.credit_notes[0].number.clone()]
+        [found.receipt_number.expect("a receipt"), found.refund_receipts[0].number.clone()]
     };
     let mut issued = Vec::new();
     // The state is set back to the same point twice, and once to before the hotel's first receipt.
     for (minute, kept) in [(1, 1), (2, 1), (3, 0)] {
         let bench = bench();
         for n in 0..kept {
-            assert_eq!(documents(&bench, n), ["R-000001", "CN-000001"]);
+            assert_eq!(documents(&bench, n), ["R-000001", "RF-000001"]);
         }
         bench.set_now(Timestamp(1_811_842_200_000).plus_secs(60 * minute));
         bench.begin_generation();
@@ -132,7 +132,7 @@ fn no_number_is_given_to_two_documents_however_often_a_state_is_set_back() {
         issued.extend(documents(&bench, 6));
     }
     let series = |minute| {
-        ["R-#-000001", "CN-#-000001", "R-#-000002", "CN-#-000002"].map(|form| form.replace('#', minute))
+        ["R-#-000001", "RF-#-000001", "R-#-000002", "RF-#-000002"].map(|form| form.replace('#', minute))
     };
     assert_eq!(issued, ["20270601093100", "20270601093200", "20270601093300"].map(series).concat());
 }

@@ -46,7 +46,7 @@
 //!
 //! A receipt is never changed after the payment; refunds have receipts of their own. Neither states tax.
 //!
-//! `credit-note`, the refund receipt:
+//! `refund-receipt`, the refund receipt:
 //! ```text
 //! language?, invoice?   as above
 //! number       of the refund receipt
@@ -82,15 +82,15 @@
 //! ```
 //! `tax-invoice` cannot be overridden; `samples/tax-invoice.json` shows its data.
 
-use contracts::pdf::{CONFIRMATION, CREDIT_NOTE, EMERGENCY_LIST, INVOICE, RECEIPT, REPORT};
+use contracts::pdf::{CONFIRMATION, EMERGENCY_LIST, INVOICE, RECEIPT, REFUND_RECEIPT, REPORT};
 use guest_texts::issued;
 
 /// Names and sources, sorted by name.
 pub const TEMPLATES: [(&str, &str); 6] = [
     (CONFIRMATION, include_str!("../templates/confirmation.md")),
-    (CREDIT_NOTE, issued::REFUND_RECEIPT),
     (EMERGENCY_LIST, include_str!("../templates/emergency-list.md")),
     (RECEIPT, issued::RECEIPT),
+    (REFUND_RECEIPT, issued::REFUND_RECEIPT),
     (REPORT, include_str!("../templates/report.md")),
     (INVOICE, issued::INVOICE),
 ];
@@ -99,7 +99,7 @@ pub const TEMPLATES: [(&str, &str); 6] = [
 pub fn sample(name: &str) -> Option<&'static str> {
     match name {
         CONFIRMATION => Some(include_str!("../samples/confirmation.json")),
-        CREDIT_NOTE => Some(include_str!("../samples/credit-note.json")),
+        REFUND_RECEIPT => Some(include_str!("../samples/refund-receipt.json")),
         EMERGENCY_LIST => Some(include_str!("../samples/emergency-list.json")),
         RECEIPT => Some(include_str!("../samples/receipt.json")),
         REPORT => Some(include_str!("../samples/report.json")),

@@ -16,7 +16,7 @@ fn built_in(name: &str, data: &serde_json::Value) -> Vec<u8> {
 
 #[test]
 fn built_in_documents_say_what_they_said() {
-    for name in ["confirmation", "receipt", "credit-note", "report"] {
+    for name in ["confirmation", "receipt", "refund-receipt", "report"] {
         let document = built_in(name, &crate::tools::example(name));
         if let Some(text) = crate::tools::text(&document) {
             crate::tools::golden(&format!("{name}.txt"), &text);
@@ -91,7 +91,7 @@ fn built_in_documents_are_in_the_language_of_the_guest() {
         // There are no texts in this language.
         ("ko", ["Booking confirmation", "Receipt", "Refund receipt"]),
     ] {
-        for (name, title) in ["confirmation", "receipt", "credit-note"].into_iter().zip(expected) {
+        for (name, title) in ["confirmation", "receipt", "refund-receipt"].into_iter().zip(expected) {
             let mut data = crate::tools::example(name);
             data["language"] = language.into();
             data["invoice"] = json!({"name": "Acme", "address": "Am Markt 1, Lübeck", "vat_id": "DE1"});
@@ -121,7 +121,7 @@ fn documents_are_small() {
         ("receipt", "Ann"),
         ("receipt", "山田 太郎"),
         ("receipt", "محمد عبد السلام"),
-        ("credit-note", "김민수"),
+        ("refund-receipt", "김민수"),
     ] {
         let mut data = crate::tools::example(name);
         data["guest_name"] = guest.into();
@@ -132,7 +132,8 @@ fn documents_are_small() {
 
 #[test]
 fn the_same_data_makes_the_same_bytes() {
-    for (name, guest) in [("confirmation", "Ann"), ("receipt", "山田 太郎 (محمد)"), ("credit-note", "Łukasz")]
+    for (name, guest) in
+        [("confirmation", "Ann"), ("receipt", "山田 太郎 (محمد)"), ("refund-receipt", "Łukasz")]
     {
         let mut data = crate::tools::example(name);
         *data
@@ -174,11 +175,11 @@ fn what_may_be_missing_may_be_missing() {
     let mut data = crate::tools::example("receipt");
     data.as_object_mut().expect("an object").remove("time_zone");
     built_in("receipt", &data);
-    let mut data = crate::tools::example("credit-note");
+    let mut data = crate::tools::example("refund-receipt");
     for field in ["time_zone", "reverses"] {
         data.as_object_mut().expect("an object").remove(field);
     }
-    built_in("credit-note", &data);
+    built_in("refund-receipt", &data);
 }
 
 #[test]
@@ -205,11 +206,11 @@ fn the_document_of_a_cancelled_booking_says_so() {
 
 #[test]
 fn a_refund_receipt_that_reverses_another_says_so() {
-    let mut data = crate::tools::example("credit-note");
-    data["reverses"] = "CN-000003".into();
-    let document = built_in("credit-note", &data);
+    let mut data = crate::tools::example("refund-receipt");
+    data["reverses"] = "RF-000003".into();
+    let document = built_in("refund-receipt", &data);
     let Some(words) = crate::tools::words(&document) else { return };
-    assert!(words.contains("Reversal of a refund receipt") && words.contains("CN-000003 is void"), "{words}");
+    assert!(words.contains("Reversal of a refund receipt") && words.contains("RF-000003 is void"), "{words}");
 }
 
 #[test]
@@ -317,7 +318,7 @@ fn hostile_text_stays_text() {
                     "/booking/number",
                 ],
             ),
-            ("credit-note", &["/hotel/name", "/guest_name", "/number", "/reason", "/method"]),
+            ("refund-receipt", &["/hotel/name", "/guest_name", "/number", "/reason", "/method"]),
         ] {
             let mut data = crate::tools::example(name);
             for pointer in pointers {

@@ -163,10 +163,10 @@ fn lists_come_in_pages_by_name() {
     let expect = [
         ("apple", 2),
         ("confirmation", 0),
-        ("credit-note", 0),
         ("emergency-list", 0),
         ("mango", 4),
         ("receipt", 3),
+        ("refund-receipt", 0),
         ("report", 0),
         ("tax-invoice", 0),
         ("zebra", 1),
@@ -274,7 +274,7 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
 
 #[test]
 fn a_tax_number_is_not_called_a_vat_id() {
-    for (name, party) in [("receipt", "hotel"), ("credit-note", "hotel"), ("tax-invoice", "seller")] {
+    for (name, party) in [("receipt", "hotel"), ("refund-receipt", "hotel"), ("tax-invoice", "seller")] {
         let (mut data, number) = (crate::tools::example(name), "139/234/56789");
         data["language"] = "de".into();
         data[party]["vat_id"] = number.into();

@@ -4,7 +4,7 @@ use contracts::payments::RefundStatus;
 use contracts::reservations::RefundChanged;
 use domain::Money;
 
-use super::{T, bank_mode, credit_note, refund, save};
+use super::{T, bank_mode, refund, refund_receipt, save};
 use crate::state::{Record, RefundRow, TimelineEvent};
 
 /// Records a refund that staff has just paid out, by the method in `row` or else in the way in which the payment came. Staff refunds an
@@ -21,7 +21,7 @@ pub(super) fn pay_out(turn: &mut T<'_>, mut record: Record, row: RefundRow, amou
     record.refunds.push(RefundRow { status, settled_at: Some(now), settled_otherwise: how, ..row });
     record.record(now, TimelineEvent::RefundStarted { amount });
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
-    credit_note::issue_if_due(turn, &mut record, id);
+    refund_receipt::issue_if_due(turn, &mut record, id);
     save(turn, &record);
     RefundChanged { by: refund::cashier(turn), ..refund::changed(&record, id, amount, status) }
 }

@@ -27,7 +27,7 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
         }
         if record != before {
             if record.is_erased {
-                for nth in 0..=record.credit_notes.len() as u32 {
+                for nth in 0..=record.refund_receipts.len() as u32 {
                     turn.remove(&TEXTS, &(id, nth));
                 }
             }

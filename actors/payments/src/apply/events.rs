@@ -36,7 +36,10 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
         );
     }
     if !changes.is_empty() {
-        turn.emit(record.id.0, Publish { changes, at: turn.now() });
+        // A payment gets its mode when it reaches the bank.
+        let mode = record.mode.or_else(|| turn.get(&crate::state::BANK, &0));
+        let is_test = mode.is_some_and(contracts::payments::BankMode::is_test);
+        turn.emit(record.id.0, Publish { changes, at: turn.now(), is_test });
     }
 }
 

@@ -3,7 +3,7 @@
 use contracts::payments::{BookedAgain, FindingKind, FindingOutcome, HoldLostRooms, Payable};
 use domain::ReservationId;
 
-use super::{T, credit_note, finding, save, succeed};
+use super::{T, finding, refund_receipt, save, succeed};
 use crate::lost_bookings::{WithFindings, is_lost, rooms_to_hold};
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, TimelineEvent};
 
@@ -33,7 +33,7 @@ pub(super) fn booked_again(turn: &mut T<'_>, request: BookedAgain) {
             succeed::issue_receipt(turn, &mut record, amount);
             let refunds: Vec<_> = record.refunds.iter().map(|refund| refund.id).collect();
             for refund in refunds {
-                credit_note::issue_if_due(turn, &mut record, refund);
+                refund_receipt::issue_if_due(turn, &mut record, refund);
             }
         } else if let Some(own) = &mut record.payable {
             own.booked.clone_from(&payable.booked);

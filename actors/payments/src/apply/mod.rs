@@ -7,7 +7,6 @@ mod bank_mode;
 mod begin;
 mod cancel;
 mod check;
-mod credit_note;
 mod disputes_found;
 mod enter_intent;
 mod erase;
@@ -23,6 +22,7 @@ mod moved_credit;
 mod pass;
 mod recovery_record;
 mod refund;
+mod refund_receipt;
 mod refund_reported;
 mod refunds_found;
 mod saved_card;
@@ -140,9 +140,9 @@ fn save(turn: &mut T<'_>, record: &Record) {
     turn.put(&PAYMENTS, &record.id, &stored);
 }
 
-/// Stores the text of the document that was just issued: the payment's last credit note, or else its receipt.
+/// Stores the text of the document that was just issued: the payment's last refund receipt, or else its receipt.
 fn store_text(turn: &mut T<'_>, record: &Record) {
-    let nth = record.credit_notes.len() as u32;
+    let nth = record.refund_receipts.len() as u32;
     // No later erasure would find the text of an erased payment.
     if let Some(text) = crate::issued::compose(record, nth).filter(|_| !record.is_erased) {
         turn.put(&crate::state::TEXTS, &(record.id, nth), &text);

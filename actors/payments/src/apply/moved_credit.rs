@@ -5,7 +5,7 @@ use contracts::payments::{HotelMethod, RefundReason, RefundStatus};
 use contracts::reservations::{BookingNumber, RefundChanged};
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, at_hotel, credit_note, fail, refund, save, succeed};
+use super::{T, at_hotel, fail, refund, refund_receipt, save, succeed};
 use crate::limits;
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 
@@ -54,7 +54,7 @@ pub(super) fn take_back(turn: &mut T<'_>, source: PaymentId, id: RefundId) {
     row.settled_at = Some(now);
     row.is_withdrawn = true;
     record.record(now, TimelineEvent::RefundsWithdrawn);
-    credit_note::issue_if_due(turn, &mut record, id);
+    refund_receipt::issue_if_due(turn, &mut record, id);
     save(turn, &record);
     let changed = refund::changed(&record, id, Money::zero(currency), RefundStatus::Failed);
     turn.emit(changed.reservation.0, RefundChanged { by: refund::cashier(turn), ..changed });

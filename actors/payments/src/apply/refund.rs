@@ -10,7 +10,7 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, at_hotel, bank_mode, credit_note, refund_key, require_version, save, within_bounds};
+use super::{T, at_hotel, bank_mode, refund_key, refund_receipt, require_version, save, within_bounds};
 use crate::state::{OF_RESERVATION, PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
@@ -226,7 +226,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     }
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
     super::events::audit(turn, SecurityKind::RefundSettled, &record, refund);
-    credit_note::issue_if_due(turn, &mut record, refund);
+    refund_receipt::issue_if_due(turn, &mut record, refund);
     save(turn, &record);
     let event =
         RefundChanged { by: cashier(turn), ..changed(&record, refund, amount, RefundStatus::Succeeded) };

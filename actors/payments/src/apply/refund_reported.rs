@@ -4,7 +4,7 @@
 use contracts::payments::{RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, credit_note, mail_key, refund, save};
+use super::{T, mail_key, refund, refund_receipt, save};
 use crate::limits;
 use crate::state::{PAYMENTS, Record, TimelineEvent};
 use crate::{Effect, Timer};
@@ -55,7 +55,7 @@ pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId
             record.record(now, TimelineEvent::RefundFailed { amount });
         }
     }
-    credit_note::issue_if_due(turn, &mut record, id);
+    refund_receipt::issue_if_due(turn, &mut record, id);
     save(turn, &record);
     turn.emit(record.reservation.0, refund::changed(&record, id, amount, status));
 }

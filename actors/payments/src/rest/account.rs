@@ -49,7 +49,7 @@ struct StripeAccount {
     reconciled_at: Option<Instant>,
     /// Why the last comparison failed, if it did. After a 401, the account needs new keys.
     #[oai(skip_serializing_if_is_none)]
-    problem: Option<String>,
+    error: Option<String>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Payments")]
@@ -155,7 +155,7 @@ impl AccountApi {
             has_webhook_secret: account.has_webhook_secret,
             ended_at: account.ended_at.map(Instant::from),
             reconciled_at: account.reconciled_at.map(Instant::from),
-            problem: account.problem,
+            error: account.problem,
         };
         let all = self.0.call(call, ListBankAccounts { hotel }).await?;
         let mut all = all.into_iter().map(shown).peekable();

@@ -2,13 +2,16 @@
 
 use api_types::PaymentMethodCode;
 use contracts::payments::{GetPayment, ListReservationPayments};
-use contracts::reservations::{GetHotel, GetReservation, Reservation};
+use contracts::reservations::{GetHotel, GetReservation, Payer, RecordPayment, Reservation, StartPayment};
 use domain::{Hotel, HotelId, HotelMethod, Money, PaymentId, ReservationId};
 use edge::{ApiError, Problem};
 use group::Call;
 
+use super::Api;
 use super::problems::{PAYMENT_OPEN, reservation_problem};
-use super::{Api, PartAmount};
+use super::requests::PaymentCreate;
+
+const METHOD: &str = "/payment_method";
 
 impl Api {
     pub(super) async fn reservation(
@@ -25,53 +28,80 @@ impl Api {
         found.map_err(|failure| edge::api_error(failure, reservation_problem))
     }
 
-    /// The method of a new payment; `None` for a card, and for anything that cannot be the id of a method.
-    pub(super) async fn entered_method(
+    /// The method of a new payment that is not by card.
+    async fn entered_method(
         &self,
         call: &Call,
         reservation: ReservationId,
-        code: &str,
-    ) -> Result<Option<HotelMethod>, ApiError> {
-        let code = PaymentMethodCode(code.to_owned());
-        let is_id =
-            code.0.starts_with(|first: char| first.is_ascii_lowercase()) && !code.0.starts_with("pm_");
-        if !is_id || code.built_in().is_some() {
-            return Ok(code.built_in());
+        code: PaymentMethodCode,
+    ) -> Result<HotelMethod, ApiError> {
+        if let Some(method) = code.built_in() {
+            return Ok(method);
         }
-        let hotel = self.hotel(call, self.reservation(call, reservation).await?.hotel).await?;
-        code.of(&hotel, "/payment_method").map(Some)
+        code.of(&self.hotel(call, self.reservation(call, reservation).await?.hotel).await?, METHOD)
     }
 
-    /// A method of a payment's hotel, in the member of a body at `pointer`.
+    /// The method of a payment's hotel that a body names.
     pub(super) async fn hotel_method(
         &self,
         call: &Call,
         payment: PaymentId,
         code: Option<PaymentMethodCode>,
-        pointer: &'static str,
     ) -> Result<Option<HotelMethod>, ApiError> {
         let Some(code) = code else { return Ok(None) };
         if let Some(method) = code.built_in() {
             return Ok(Some(method));
         }
         let hotel = self.call(&call.preliminary(), GetPayment { payment }).await?.hotel;
-        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(pointer, "the payment has no hotel"))?;
-        code.of(&self.hotel(call, hotel).await?, pointer).map(Some)
+        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(METHOD, "the payment has no hotel"))?;
+        code.of(&self.hotel(call, hotel).await?, METHOD).map(Some)
     }
 
-    /// The amount in a request. The currency defaults to the reservation's.
-    pub(super) async fn amount(
+    /// The command for a payment that staff has taken.
+    pub(super) async fn taken(&self, call: &Call, new: PaymentCreate) -> Result<RecordPayment, ApiError> {
+        let PaymentCreate { reservation_id: reservation, invoice_id: invoice, value_date, .. } = new;
+        let (mut amount, mut payer) = self.amount_and_payer(call, &new).await?;
+        let method = self.entered_method(call, reservation, PaymentMethodCode(new.payment_method)).await?;
+        if invoice.is_some() {
+            let found = self.reservation(call, reservation).await?;
+            let named = found.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
+            let named =
+                named.filter(|(one, _)| payer.is_none_or(|payer| payer == found.payer_of_invoice(one)));
+            let why = "must be a valid invoice of the reservation and the payer";
+            let (one, _) = named.ok_or_else(|| ApiError::unprocessable("/invoice_id", why))?;
+            payer = Some(found.payer_of_invoice(one));
+            // Use the amount invoiced as due, not the open balance, which would differ if the request were
+            // repeated.
+            amount = amount.or(Some(Money::new(one.due, found.currency)));
+        }
+        Ok(RecordPayment {
+            reservation,
+            method,
+            amount,
+            value_date,
+            mode: self.settings.mode,
+            invoice,
+            payer,
+        })
+    }
+
+    /// The command for a payment by card.
+    pub(super) async fn by_card(&self, call: &Call, new: PaymentCreate) -> Result<StartPayment, ApiError> {
+        let (amount, payer) = self.amount_and_payer(call, &new).await?;
+        let PaymentCreate { reservation_id: reservation, payment_method, return_url, .. } = new;
+        let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
+        Ok(StartPayment { reservation, payment_method, return_url, amount, payer })
+    }
+
+    async fn amount_and_payer(
         &self,
         call: &Call,
-        reservation: ReservationId,
-        amount: Option<PartAmount>,
-    ) -> Result<Option<Money>, ApiError> {
-        let Some(PartAmount { amount, currency }) = amount else { return Ok(None) };
-        let currency = match currency {
-            Some(code) => api_types::currency(&code, "/amount/currency")?,
-            None => self.reservation(call, reservation).await?.currency,
-        };
-        Ok(Some(Money::new(amount, currency)))
+        new: &PaymentCreate,
+    ) -> Result<(Option<Money>, Option<Payer>), ApiError> {
+        let payer = new.payer.map(|payer| payer.into_contract(new.reservation_id)).transpose()?;
+        let Some(amount) = new.amount else { return Ok((None, payer)) };
+        let currency = self.reservation(call, new.reservation_id).await?.currency;
+        Ok((Some(Money::new(amount, currency)), payer))
     }
 
     /// Adds the open payment's id to a `payment-open` problem.

@@ -1,6 +1,5 @@
-//! Disputes in requests and responses.
+//! Disputes in responses.
 
-use api_types::Money;
 use contracts::payments;
 use poem_openapi::{Enum, Object};
 
@@ -25,8 +24,10 @@ pub enum DisputeStatus {
 pub struct Dispute {
     /// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
     pub bank_reference: String,
-    /// The disputed amount.
-    pub amount: Money,
+    /// The disputed amount, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    pub currency: String,
     /// The status.
     pub status: DisputeStatus,
     /// The bank's code for the claim: `fraudulent`, `product_not_received`, `duplicate`, …
@@ -41,28 +42,12 @@ pub struct Dispute {
     pub created_at: edge::Instant,
 }
 
-/// How the bank has decided a dispute.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
-pub enum DisputeOutcome {
-    /// The hotel keeps the money.
-    Won,
-    /// The cardholder keeps the money.
-    Lost,
-}
-
-/// The bank's decision of a dispute of an imported payment.
-#[derive(Debug, Clone, Object)]
-pub struct DisputeDecision {
-    /// As the bank's dashboard shows it.
-    pub outcome: DisputeOutcome,
-}
-
 impl From<payments::Dispute> for Dispute {
     fn from(dispute: payments::Dispute) -> Self {
         Self {
             bank_reference: dispute.reference,
-            amount: dispute.state.amount.into(),
+            amount: dispute.state.amount.amount,
+            currency: dispute.state.amount.currency.to_string(),
             status: dispute.state.status.into(),
             reason: dispute.reason,
             inquiry: dispute.state.is_inquiry,

@@ -1,13 +1,13 @@
 //! Receipts and refund receipts.
 
-use contracts::payments::{self, GetCreditNote, GetPayment, GetReceipt};
+use contracts::payments::{self, GetPayment, GetReceipt, GetRefundReceipt};
 use contracts::pdf::{self, RenderDocument};
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, Problem, SignedIn};
 use group::Call;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 
-use super::{Api, CreditNote, PAYMENT_READERS, Tag};
+use super::{Api, PAYMENT_READERS, RefundReceipt, Tag};
 
 /// The operations.
 pub struct DocumentsApi(pub(super) Api);
@@ -35,21 +35,25 @@ impl DocumentsApi {
     /// List the refund receipts of a payment
     ///
     /// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
-    /// money of a refund later, another refund receipt `reverses` the first one.
-    #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
-    async fn credit_notes(
+    /// money of a refund later, another refund receipt reverses the first one.
+    #[oai(
+        path = "/payments/:payment_id/refund-receipts",
+        method = "get",
+        operation_id = "listRefundReceipts"
+    )]
+    async fn refund_receipts(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
-    ) -> Result<Json<Page<CreditNote>>, ApiError> {
+    ) -> Result<Json<Page<RefundReceipt>>, ApiError> {
         let payment =
             self.0.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
-        let notes = payment.credit_notes.into_iter().map(CreditNote::from).collect();
+        let notes = payment.refund_receipts.into_iter().map(RefundReceipt::from).collect();
         paging
-            .page(&self.0.settings.cursors, limit.0, notes, |note: &CreditNote| note.number.clone())
+            .page(&self.0.settings.cursors, limit.0, notes, |note: &RefundReceipt| note.number.clone())
             .map(Json)
     }
 
@@ -57,23 +61,23 @@ impl DocumentsApi {
     ///
     /// The document that the guest got with the mail about the refund.
     #[oai(
-        path = "/payments/:payment_id/credit-notes/:number/credit-note.pdf",
+        path = "/payments/:payment_id/refund-receipts/:number/refund-receipt.pdf",
         method = "get",
-        operation_id = "getCreditNote"
+        operation_id = "getRefundReceipt"
     )]
-    async fn credit_note(
+    async fn refund_receipt(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
-        /// The number of the refund receipt: `CN-000123`
+        /// The number of the refund receipt: `RF-000123`
         #[oai(validator(max_length = 32))]
         number: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
-        let note = self.0.call(&call, GetCreditNote { payment, number: number.0 }).await?;
-        let bytes = self.rendered(call, pdf::CREDIT_NOTE, &note).await?;
+        let note = self.0.call(&call, GetRefundReceipt { payment, number: number.0 }).await?;
+        let bytes = self.rendered(call, pdf::REFUND_RECEIPT, &note).await?;
         Ok(edge::Pdf { name: format!("refund-receipt-{}.pdf", note.number), bytes })
     }
 }

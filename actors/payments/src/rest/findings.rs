@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use api_types::{Money, scope};
+use api_types::{Body, Money, scope};
 use contracts::payments::{
     self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
     ResolveFinding,
@@ -16,6 +16,7 @@ use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 use tokio::time::{Instant, timeout_at};
 
+use super::requests::FindingResolve;
 use super::{ApiSettings, Tag, failed};
 use crate::affected_booking;
 use crate::bank::Booking;
@@ -93,8 +94,10 @@ pub struct Finding {
     pub guest_affected: bool,
     /// When the email about that was queued.
     pub mailed_at: Option<edge::Instant>,
-    /// The captured amount, if the payment is known.
-    pub amount: Option<Money>,
+    /// The captured amount in minor units, if the payment is known.
+    pub amount: Option<i64>,
+    /// The currency of `amount` (ISO 4217), such as `EUR`.
+    pub currency: Option<String>,
     /// The part of it that is refunded, or being refunded.
     pub refunded: Option<Money>,
     /// The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
@@ -129,14 +132,6 @@ impl std::fmt::Debug for Finding {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Finding").field("payment_id", &self.payment_id).finish_non_exhaustive()
     }
-}
-
-/// The action that staff took to resolve a difference.
-#[derive(Debug, Clone, Object)]
-pub struct FindingResolve {
-    /// For example `Second charge refunded at the bank on 24 November`.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    pub note: String,
 }
 
 /// The operations on findings.
@@ -174,12 +169,7 @@ impl FindingsApi {
         let missing = &group::Missing::default();
         let read = |after: Option<PaymentCursor>| async move {
             let request = ListFindings { open, after, limit: PAGE_MAX };
-            let pages = use_cases::hotels::list_for_staff(
-                &self.client,
-                call,
-                contracts::scope::PAYMENTS_READ,
-                request,
-            );
+            let pages = use_cases::hotels::list_for_staff(&self.client, call, request);
             let pages = pages.await.map_err(failed)?;
             let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
@@ -252,7 +242,7 @@ impl FindingsApi {
         #[oai(scope = "scope::BILLING_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         payment_id: Path<String>,
-        resolution: Json<FindingResolve>,
+        resolution: Body<FindingResolve>,
     ) -> Result<Json<Finding>, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
         let request = ResolveFinding { payment, note: resolution.0.note };
@@ -312,7 +302,8 @@ impl Finding {
             booking_number: BookingNumber::from(finding.reservation).to_string(),
             guest_affected: finding.guest_affected,
             mailed_at: finding.mailed_at.map(Into::into),
-            amount: captured.map(Into::into),
+            amount: captured.map(|money| money.amount),
+            currency: captured.map(|money| money.currency.to_string()),
             refunded: captured
                 .filter(|_| refunded > 0)
                 .map(|captured| Money::new(refunded, captured.currency)),

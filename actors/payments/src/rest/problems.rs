@@ -36,7 +36,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
     let of = |kind| api_types::refused(kind, &refusal);
     match refusal {
         Refusal::NoSuchPayment
-        | Refusal::NoSuchCreditNote
+        | Refusal::NoSuchRefundReceipt
         | Refusal::NoSuchRefund
         | Refusal::NoBankAccount
         | Refusal::NoSuchFinding => of(&problem_types::NOT_FOUND),

@@ -1,13 +1,7 @@
-//! Payments in requests and responses.
+//! Payments in responses.
 
-use std::fmt::{self, Display, Formatter};
-use std::str::FromStr;
-
-use api_types::{Money, PaymentMethodCode, TimelineEntry};
+use api_types::{Money, Payer, PaymentMethodCode, Schema, TimelineEntry};
 use contracts::payments::{self, RefundReason};
-use contracts::reservations::BeyondCredit;
-use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
-use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use poem_openapi::{Enum, Object};
 
 /// The status of a payment.
@@ -60,8 +54,10 @@ pub struct Refund {
     pub id: String,
     /// The payment.
     pub payment_id: String,
-    /// The amount.
-    pub amount: Money,
+    /// In minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    pub currency: String,
     /// The status.
     pub status: RefundStatus,
     /// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, `at_bank` for one made in the bank's dashboard, or the text entered by staff.
@@ -74,7 +70,7 @@ pub struct Refund {
     pub retry_id: Option<String>,
     /// How staff paid the guest, because the bank could not.
     pub settled_otherwise: Option<String>,
-    /// The `method` with which it was settled.
+    /// The payment method with which it was settled.
     pub settled_with: Option<PaymentMethodCode>,
     /// Whether it failed and is not owed any more, because the payer's credit is used up.
     pub withdrawn: bool,
@@ -92,41 +88,33 @@ pub enum Attention {
     Disputed,
 }
 
-/// How a guest was paid in another way.
-#[derive(Debug, Clone, Object)]
-pub struct RefundSettle {
-    /// For example `Bank transfer of 24 November`.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    pub note: String,
-    /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
-    /// `bank_transfer`.
-    pub method: Option<PaymentMethodCode>,
-}
-
 /// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
-pub struct CreditNote {
-    /// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
+pub struct RefundReceipt {
+    /// `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `RF-20270601093000-000001`.
     pub number: String,
     /// The refund that it documents.
     pub refund_id: String,
-    /// The amount of the refund.
-    pub amount: Money,
+    /// The amount of the refund, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    pub currency: String,
     /// When it was issued.
     pub issued_at: edge::Instant,
     /// The refund receipt that this one reverses, because the bank returned the money of the refund.
     #[oai(skip_serializing_if_is_none)]
-    pub reverses: Option<String>,
+    pub reverses_receipt_number: Option<String>,
 }
 
-impl From<payments::CreditNote> for CreditNote {
-    fn from(note: payments::CreditNote) -> Self {
+impl From<payments::RefundReceipt> for RefundReceipt {
+    fn from(note: payments::RefundReceipt) -> Self {
         Self {
             number: note.number,
             refund_id: note.refund.to_string(),
-            amount: note.amount.into(),
+            amount: note.amount.amount,
+            currency: note.amount.currency.to_string(),
             issued_at: note.issued_at.into(),
-            reverses: note.reverses,
+            reverses_receipt_number: note.reverses,
         }
     }
 }
@@ -143,8 +131,10 @@ pub struct Payment {
     pub hotel_id: Option<String>,
     /// The status.
     pub status: PaymentStatus,
-    /// The amount; 0 for a payment that only saves a card. Absent until it is known.
-    pub amount: Option<Money>,
+    /// In minor units; 0 for a payment that only saves a card. Absent until it is known.
+    pub amount: Option<i64>,
+    /// The currency of `amount` (ISO 4217), such as `EUR`.
+    pub currency: Option<String>,
     /// The refunded amount; absent if nothing was refunded.
     pub refunded: Option<Money>,
     /// Why it failed.
@@ -153,13 +143,13 @@ pub struct Payment {
     pub next_action: Option<NextAction>,
     /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the hotel's
     /// `payment_methods`.
-    pub method: PaymentMethodCode,
+    pub payment_method: PaymentMethodCode,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
-    pub method_name: Option<String>,
+    pub payment_method_name: Option<String>,
     /// The invoice that it was recorded for.
     pub invoice_id: Option<String>,
     /// The payer that it was made for, if it names one.
-    pub payer: Option<api_types::Payer>,
+    pub payer: Option<Schema<Payer>>,
     /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
     pub bank_reference: Option<String>,
     /// The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the hotel.
@@ -172,11 +162,13 @@ pub struct Payment {
     /// The chargebacks and inquiries of the cardholder, the oldest first.
     pub disputes: Vec<super::Dispute>,
     /// The receipts of the refunds, in the order of their numbers.
-    pub credit_notes: Vec<CreditNote>,
+    pub refund_receipts: Vec<RefundReceipt>,
     /// Whether no real money moves; absent until the bank has an intent.
     pub test: Option<bool>,
     /// When it was created.
     pub created_at: edge::Instant,
+    /// When it or one of its refunds was last changed.
+    pub updated_at: edge::Instant,
     /// When it succeeded.
     pub succeeded_at: Option<edge::Instant>,
     /// The day on which the money arrived, if staff has entered one.
@@ -189,139 +181,14 @@ pub struct Payment {
     pub timeline: Vec<TimelineEntry>,
 }
 
-/// A payment to start.
-#[derive(Debug, Clone, Object)]
-pub struct PaymentCreate {
-    /// The reservation.
-    #[oai(validator(min_length = 1, max_length = 64))]
-    pub reservation_id: String,
-    /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
-    /// `bank_transfer`: the guest paid the hotel directly. With `pm_saved`, a guest who is present pays a pending change with the
-    /// reservation's saved card.
-    pub payment_method: PaymentMethod,
-    /// Where the guest returns to after 3-D Secure.
-    #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
-    pub return_url: Option<String>,
-    /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    /// that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
-    /// any amount above 0.
-    pub amount: Option<PartAmount>,
-    /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
-    /// a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
-    /// an invoice's open amount.
-    #[oai(validator(max_length = 40))]
-    pub invoice_id: Option<String>,
-    /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
-    /// `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
-    pub payer: Option<api_types::Payer>,
-    /// For the methods of staff: the day on which the money arrived, today at the latest. The journal has it on the open day all the same.
-    pub value_date: Option<edge::Date>,
-}
-
-/// The bank's id of a card, or a method of the hotel. A type of its own, because poem-openapi compiles the expression of `pattern` for
-/// each request; the edge has validated the body against the schema before.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PaymentMethod(pub String);
-
-impl FromStr for PaymentMethod {
-    type Err = std::convert::Infallible;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        Ok(Self(text.to_owned()))
-    }
-}
-
-impl Display for PaymentMethod {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-edge::__string_type!(
-    PaymentMethod,
-    "string",
-    MetaSchema {
-        min_length: Some(2),
-        max_length: Some(255),
-        pattern: Some("^(pm_[A-Za-z0-9_]+|[a-z][a-z0-9_]{1,19})$".to_owned()),
-        ..MetaSchema::new("string")
-    }
-);
-
-/// A refund to create.
-#[derive(Debug, Clone, Object)]
-pub struct RefundCreate {
-    /// The amount; by default all that is left.
-    pub amount: Option<PartAmount>,
-    /// The reason, which the guest reads.
-    #[oai(validator(max_length = 200))]
-    pub reason: Option<String>,
-    /// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
-    pub beyond_credit: Option<api_types::Schema<BeyondCredit>>,
-    /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
-    pub payment_method: Option<PaymentMethodCode>,
-    /// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
-    /// that is left of them. Without them, it lowers the payer's nights first.
-    #[oai(validator(min_items = 1, max_items = 4000))]
-    pub lines: Option<Vec<u32>>,
-}
-
-/// A number of minor units of the payment's currency, or money.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PartAmount {
-    /// Minor units.
-    pub amount: i64,
-    /// ISO 4217, where it was said.
-    pub currency: Option<String>,
-}
-
-impl Type for PartAmount {
-    const IS_REQUIRED: bool = true;
-    edge::own_raw_value!();
-
-    fn name() -> std::borrow::Cow<'static, str> {
-        "PartAmount".into()
-    }
-
-    fn schema_ref() -> MetaSchemaRef {
-        MetaSchemaRef::Inline(Box::new(MetaSchema {
-            description: Some("Minor units of the payment's currency, or money in that currency."),
-            any_of: vec![i64::schema_ref(), Money::schema_ref()],
-            ..MetaSchema::ANY
-        }))
-    }
-
-    fn register(registry: &mut Registry) {
-        Money::register(registry);
-    }
-}
-
-impl ParseFromJSON for PartAmount {
-    fn parse_from_json(value: Option<serde_json::Value>) -> ParseResult<Self> {
-        if let Some(amount) = value.as_ref().and_then(serde_json::Value::as_i64) {
-            return Ok(Self { amount, currency: None });
-        }
-        let money = Money::parse_from_json(value).map_err(ParseError::propagate)?;
-        Ok(Self { amount: money.amount, currency: Some(money.currency) })
-    }
-}
-
-impl ToJSON for PartAmount {
-    fn to_json(&self) -> Option<serde_json::Value> {
-        Some(match &self.currency {
-            None => self.amount.into(),
-            Some(currency) => serde_json::json!({"amount": self.amount, "currency": currency}),
-        })
-    }
-}
-
 impl Refund {
     /// A refund of `payment`.
     pub fn new(payment: domain::PaymentId, refund: payments::Refund) -> Self {
         Self {
             id: refund.id.to_string(),
             payment_id: payment.to_string(),
-            amount: refund.amount.into(),
+            amount: refund.amount.amount,
+            currency: refund.amount.currency.to_string(),
             status: refund.status.into(),
             reason: match refund.reason {
                 RefundReason::Cancelled => "cancelled".to_owned(),
@@ -351,23 +218,25 @@ impl From<payments::Payment> for Payment {
             reservation_id: payment.reservation.to_string(),
             hotel_id: payment.hotel.map(|hotel| hotel.to_string()),
             status: payment.status.into(),
-            amount: payment.amount.map(Into::into),
+            amount: payment.amount.map(|money| money.amount),
+            currency: payment.amount.map(|money| money.currency.to_string()),
             refunded: refunded.map(|paid| Money::new(payment.refunded, paid.currency)),
             failure: payment.failure.map(|failure| PaymentFailure { code: failure.code }),
             next_action: payment.redirect_url.map(|redirect_url| NextAction { redirect_url }),
-            method: payment.hotel_method.into(),
-            method_name: payment.method,
+            payment_method: payment.hotel_method.into(),
+            payment_method_name: payment.method,
             invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
-            payer: payment.payer.map(Into::into),
+            payer: payment.payer.map(|payer| Payer::shown(payment.reservation, payer)),
             bank_reference: payment.bank_reference,
             stripe_account_id: payment.account,
             receipt_number: payment.receipt_number,
             refunds: payment.refunds.into_iter().map(|refund| Refund::new(id, refund)).collect(),
-            credit_notes: payment.credit_notes.into_iter().map(CreditNote::from).collect(),
+            refund_receipts: payment.refund_receipts.into_iter().map(RefundReceipt::from).collect(),
             disputes: payment.disputes.into_iter().map(Into::into).collect(),
             test: payment.test,
             attention: payment.attention.into_iter().map(Attention::from).collect(),
             created_at: payment.created_at.into(),
+            updated_at: payment.changed_at.into(),
             succeeded_at: payment.succeeded_at.map(Into::into),
             value_date: payment.value_date.map(api_types::date),
             void_reason: payment.void_reason.filter(|reason| !reason.is_empty()),

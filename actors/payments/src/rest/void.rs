@@ -1,37 +1,17 @@
 //! Voiding a payment, and moving its credit.
 
-use api_types::{Money, PaymentMethodCode, scope};
+use api_types::{Body, scope};
 use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
 use contracts::reservations::MoveCredit;
-use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
+use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
 
+use super::requests::{CreditMove, PaymentVoid};
 use super::{Api, Payment, Tag, not_made, not_started};
 
 /// The operations.
 pub struct VoidApi(pub(super) Api);
-
-/// Why a payment is voided.
-#[derive(Debug, Clone, Object)]
-struct PaymentVoid {
-    /// The reason, for staff.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: String,
-    /// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
-    /// takes this one's place, and gets a receipt of its own.
-    payment_method: Option<PaymentMethodCode>,
-}
-
-/// Credit that moves to another reservation.
-#[derive(Debug, Clone, Object)]
-struct CreditMove {
-    /// The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
-    #[oai(validator(max_length = 64))]
-    reservation_id: String,
-    /// In the payment's currency. By default the payer's credit, as far as the payment reaches.
-    amount: Option<Money>,
-}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Payments")]
 impl VoidApi {
@@ -47,12 +27,11 @@ impl VoidApi {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
-        body: Json<PaymentVoid>,
+        body: Body<PaymentVoid>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment = api_types::id_in_path(&payment_id)?;
-        let replace_with =
-            self.0.hotel_method(&caller.call(), payment, body.0.payment_method, "/payment_method").await?;
+        let replace_with = self.0.hotel_method(&caller.call(), payment, body.0.payment_method).await?;
         let request = VoidPayment { payment, reason: body.0.reason, replace_with, expect };
         let call = caller.call();
         use_cases::payments::void(&self.0.client, &call, request).await.map_err(not_made)?;
@@ -72,10 +51,10 @@ impl VoidApi {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment that the credit came from
         payment_id: Path<String>,
-        body: Json<CreditMove>,
+        body: Body<CreditMove>,
     ) -> Result<Created<Payment>, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
-        let to = api_types::id_in_body(&body.0.reservation_id, "/reservation_id")?;
+        let CreditMove { reservation_id: to, amount } = body.0;
         let call = caller.call();
         if let expect @ Some(_) = edge::expected_version(if_match.0.as_ref())? {
             // A command, so that a retry with the same key passes again although the version has changed.
@@ -84,8 +63,6 @@ impl VoidApi {
                 .await?;
         }
         let source = self.0.call(&call.preliminary(), GetPayment { payment }).await?;
-        let amount = body.0.amount.zip(source.amount);
-        let amount = amount.map(|(amount, paid)| amount.amount_in(paid.currency, "/amount")).transpose()?;
         let request = MoveCredit { reservation: source.reservation, payment, amount, to };
         let new =
             use_cases::payments::move_credit(&self.0.client, &call, request).await.map_err(not_started)?;

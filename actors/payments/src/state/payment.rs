@@ -1,4 +1,4 @@
-//! A payment as it is stored, with its refunds, credit notes and timeline.
+//! A payment as it is stored, with its refunds, refund receipts and timeline.
 
 use contracts::payments::{BankCard, BankMode, Failure, Payable, RefundReason, RefundStatus};
 use contracts::privacy::AddressHash;
@@ -51,7 +51,7 @@ pub(crate) struct Record {
     pub timeline: Vec<(Timestamp, TimelineEvent)>,
     pub version: u64,
     /// Ordered by number.
-    pub credit_notes: Vec<CreditNoteRow>,
+    pub refund_receipts: Vec<RefundReceiptRow>,
     /// Set while the intent is being cancelled, because the guest abandoned the payment or its hold ended. It
     /// is the failure code that the payment then gets.
     #[impersonal]
@@ -175,19 +175,19 @@ pub(crate) struct RefundRow {
     pub is_withdrawn: bool,
 }
 
-/// A credit note as it is stored. It is never changed.
+/// A refund receipt as it is stored. It is never changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CreditNoteRow {
+pub(crate) struct RefundReceiptRow {
     pub number: Number,
     pub refund: RefundId,
     /// Minor units of the payment's currency.
     pub amount: i64,
     pub issued_at: Timestamp,
-    /// The number of the credit note that this one reverses.
+    /// The number of the refund receipt that this one reverses.
     pub reverses: Option<Number>,
 }
 
-protocol::without_text!(CreditNoteRow, Stage);
+protocol::without_text!(RefundReceiptRow, Stage);
 
 /// An entry of a payment's timeline.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -337,7 +337,7 @@ mod tests {
                 (Timestamp(6), TimelineEvent::Surplus),
             ],
             version: 7,
-            credit_notes: vec![CreditNoteRow {
+            refund_receipts: vec![RefundReceiptRow {
                 number: number(1),
                 refund: RefundId(4),
                 amount: 5,

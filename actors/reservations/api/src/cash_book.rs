@@ -1,8 +1,8 @@
 //! Operations on the cash book.
 
-use api_types::{Balance, Money, contract_date, date, id_in_path, scope};
+use api_types::{Balance, Body, contract_date, date, id_in_path, scope};
 use contracts::reservations::{
-    self as contract, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures, RecordCash,
+    self as contract, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures,
     ReverseCashEntry,
 };
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
@@ -10,7 +10,6 @@ use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use use_cases::authors::Authors;
 
-use crate::reservation::operations::line;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
@@ -30,24 +29,12 @@ enum CashEntryKind {
     TipPayout,
 }
 
-/// An entry that staff makes.
-#[derive(Object)]
-struct CashEntryCreate {
-    /// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
-    kind: CashEntryKind,
-    /// In the currency of the hotel. For a `count`, all cash in the drawer.
-    amount: Money,
-    /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: Option<String>,
-}
-
 /// An entry of the cash book.
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct CashEntry {
     /// From 1, without gaps.
-    number: u32,
+    entry_number: u32,
     /// When it was made.
     at: edge::Instant,
     /// The business date.
@@ -72,10 +59,10 @@ struct CashEntry {
     company_id: Option<String>,
     /// The sale of a payment.
     sale_number: Option<u32>,
-    /// The `number` of the entry that it reverses.
-    reverses: Option<u32>,
-    /// The `number` of its reversal.
-    reversed_by: Option<u32>,
+    /// The entry that it reverses.
+    reverses_entry_number: Option<u32>,
+    /// Its reversal.
+    reversed_by_entry_number: Option<u32>,
 }
 
 /// The sums of a business day.
@@ -97,7 +84,7 @@ struct CashDay {
 #[derive(Clone, Object)]
 struct CashDayMethod {
     /// The method, as in reports.
-    paid_by: String,
+    payment_method: String,
     /// The payments, in minor units.
     received_amount: i64,
     /// The refunds, in minor units.
@@ -125,7 +112,7 @@ struct CashDayPerson {
 impl CashEntry {
     fn new(entry: contract::CashEntry, authors: &Authors) -> Self {
         Self {
-            number: entry.number,
+            entry_number: entry.number,
             at: entry.at.into(),
             date: date(entry.date),
             kind: entry.kind.into(),
@@ -141,8 +128,8 @@ impl CashEntry {
                 _ => None,
             },
             sale_number: entry.origin.and_then(Origin::sale),
-            reverses: entry.reverses,
-            reversed_by: entry.reversed_by,
+            reverses_entry_number: entry.reverses,
+            reversed_by_entry_number: entry.reversed_by,
         }
     }
 }
@@ -175,7 +162,7 @@ impl Api {
         let subjects: Vec<&str> = found.people.iter().filter_map(|sums| sums.by.as_deref()).collect();
         let authors = self.0.authors(&caller.call(), hotel, subjects).await;
         let method = |sums: PaymentFigures| CashDayMethod {
-            paid_by: sums.method.as_str().to_owned(),
+            payment_method: sums.method.as_str().to_owned(),
             received_amount: sums.received,
             refunded_amount: sums.refunded,
         };
@@ -236,14 +223,10 @@ impl Api {
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        new: Json<CashEntryCreate>,
+        new: Body<CashEntryCreate>,
     ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        let CashEntryCreate { kind, amount, reason } = new.0;
-        let reason = line(reason, "/reason")?;
-        let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
-        let request = RecordCash { hotel, kind: kind.into(), amount, reason };
-        let entry = self.0.call(&caller.call(), request).await?;
+        let entry = self.0.call(&caller.call(), new.0.command(hotel)).await?;
         let location = format!("/v1/hotels/{hotel}/cash-book/entries/{}", entry.number);
         Ok(CreatedUnversioned { location, value: self.named(&caller, entry).await })
     }
@@ -261,7 +244,7 @@ impl Api {
         #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        /// The `number` of the entry
+        /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
@@ -289,7 +272,7 @@ impl Api {
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        /// The `number` of the entry
+        /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
         let request = ReverseCashEntry { hotel: id_in_path(&hotel_id)?, entry: entry_number.0 };

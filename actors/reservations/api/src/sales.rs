@@ -1,9 +1,12 @@
 //! Operations on sales without a booking.
 
-use api_types::{Money, PaymentMethodCode, Schema, date, id_in_body, id_in_path, scope};
-use contracts::reservations::{self as contract, GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale};
-use domain::{Liability, Percent};
+use api_types::{Body, Money, PaymentMethodCode, Schema, date, id_in_path, scope};
+use contracts::reservations::{
+    self as contract, GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, SaleReverse,
+};
+use domain::Liability;
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
+use input::{Code, Faults, Input, List};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -13,41 +16,21 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// A sale without a booking, with its payment.
-#[derive(Object)]
+#[derive(Input)]
 struct SaleCreate {
     /// The items that are sold.
-    #[oai(validator(min_items = 1, max_items = 50))]
+    #[input(List<SaleLineCreate, 1, SALE_LINES_MAX>)]
     lines: Vec<SaleLineCreate>,
     /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
-    method: PaymentMethodCode,
+    payment_method: PaymentMethodCode,
 }
 
 /// An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
-#[derive(Object)]
+#[derive(Input)]
+#[input(check = Self::check_kind)]
 struct SaleLineCreate {
-    /// One of the hotel's articles or extras, at its present price and with its tax.
-    #[oai(validator(max_length = 40))]
-    extra_id: Option<String>,
-    /// The text on the receipt. An erasure keeps it, so it must not name a guest.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    description: Option<String>,
-    /// How many; 1 by default.
-    #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
-    quantity: Option<u32>,
-    /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
-    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
-    unit_amount: Option<i64>,
-    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
-    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
-    tax_percent: Option<f64>,
-}
-
-/// Why a sale is reversed.
-#[derive(Object)]
-struct SaleReverse {
-    /// An erasure keeps it, so it must not name a guest.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: String,
+    #[input(flatten)]
+    line: NewSaleLine,
 }
 
 /// A sale without a booking. It was charged and paid in one step.
@@ -55,7 +38,7 @@ struct SaleReverse {
 #[oai(skip_serializing_if_is_none)]
 struct Sale {
     /// From 1, without gaps.
-    number: u32,
+    sale_number: u32,
     /// When it was made.
     created_at: edge::Instant,
     /// The business date.
@@ -69,7 +52,7 @@ struct Sale {
     /// The money that was taken. It differs from `total` if cash was rounded.
     paid: Money,
     /// The code of its payment method.
-    method: PaymentMethodCode,
+    payment_method: PaymentMethodCode,
     /// The user or client that has made it.
     by: String,
     /// Whether the server's bank was one for tests.
@@ -110,18 +93,14 @@ struct SaleReversal {
 }
 
 impl SaleLineCreate {
-    fn into_contract(self, index: usize) -> Result<NewSaleLine, ApiError> {
-        let extra =
-            self.extra_id.map(|id| id_in_body(&id, &format!("/lines/{index}/extra_id"))).transpose()?;
-        let inexact = || ApiError::invalid(format!("/lines/{index}/tax_percent"), "at most four decimals");
-        let tax = self.tax_percent.map(|value| Percent::from_f64(value).ok_or_else(inexact)).transpose()?;
-        Ok(NewSaleLine {
-            extra,
-            description: self.description,
-            quantity: self.quantity,
-            unit_amount: self.unit_amount,
-            tax,
-        })
+    fn check_kind(&self, faults: &mut Faults) {
+        let NewSaleLine { extra, description, unit_amount, tax, .. } = &self.line;
+        faults.require_one_of(&[("extra_id", extra.is_some()), ("description", description.is_some())]);
+        faults.forbid_with(("tax_percent", tax.is_some()), ("extra_id", extra.is_some()));
+        if extra.is_none() && description.is_some() {
+            faults.require("unit_amount", unit_amount.is_some(), Code::new("missing"));
+            faults.require("tax_percent", tax.is_some(), Code::new("missing"));
+        }
     }
 }
 
@@ -142,14 +121,14 @@ impl From<contract::Sale> for Sale {
             reason: reversal.reason,
         };
         Self {
-            number: sale.number,
+            sale_number: sale.number,
             created_at: sale.at.into(),
             date: date(sale.date),
             taxes: sale.taxes().into_iter().map(FolioTax::from).collect(),
             total: Money::new(sale.total(), sale.currency),
             paid: Money::new(sale.paid(), sale.currency),
             lines: sale.lines.into_iter().map(line).collect(),
-            method: Some(sale.method).into(),
+            payment_method: Some(sale.method).into(),
             by: sale.by,
             test: sale.is_test,
             reversal: sale.reversal.map(reversal),
@@ -190,13 +169,12 @@ impl Api {
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        new: Json<SaleCreate>,
+        new: Body<SaleCreate>,
     ) -> Result<CreatedUnversioned<Sale>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
-        let SaleCreate { lines, method } = new.0;
-        let lines = lines.into_iter().enumerate().map(|(index, line)| line.into_contract(index));
-        let lines = lines.collect::<Result<Vec<_>, _>>()?;
-        let method = method.of(&self.0.hotel(&caller.call(), hotel).await?, "/method")?;
+        let SaleCreate { lines, payment_method } = new.0;
+        let lines = lines.into_iter().map(|one| one.line).collect();
+        let method = payment_method.of(&self.0.hotel(&caller.call(), hotel).await?, "/payment_method")?;
         let sale = self.0.call(&caller.call(), RecordSale { hotel, lines, method }).await?;
         let location = format!("/v1/hotels/{hotel}/sales/{}", sale.number);
         Ok(CreatedUnversioned { location, value: sale.into() })
@@ -211,7 +189,7 @@ impl Api {
         #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        /// The `number` of the sale
+        /// The number of the sale
         sale_number: Path<u32>,
     ) -> Result<Json<Sale>, ApiError> {
         let request = GetSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0 };
@@ -232,9 +210,9 @@ impl Api {
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        /// The `number` of the sale
+        /// The number of the sale
         sale_number: Path<u32>,
-        why: Json<SaleReverse>,
+        why: Body<SaleReverse>,
     ) -> Result<Json<Sale>, ApiError> {
         let request =
             ReverseSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0, reason: why.0.reason };

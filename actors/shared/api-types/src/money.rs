@@ -4,9 +4,7 @@ use edge::ApiError;
 use poem_openapi::Object;
 use serde::Serialize;
 
-/// The greatest amount that a request can put on a folio, in minor units. Sums of such amounts do not overflow.
-const AMOUNT_MAX: i64 = 1_000_000_000_000;
-
+// A request takes `domain::Money`, which has the same schema.
 /// An amount of money.
 #[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
 pub struct Money {
@@ -15,7 +13,7 @@ pub struct Money {
     #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
     pub amount: i64,
     /// The currency code (ISO 4217), such as `EUR`.
-    #[oai(validator(pattern = "^[A-Z]{3}$", max_length = 3))]
+    #[oai(validator(pattern = "^[A-Z]{3}$", min_length = 3, max_length = 3))]
     pub currency: String,
 }
 
@@ -46,59 +44,50 @@ impl Money {
     pub fn new(amount: i64, currency: domain::Currency) -> Self {
         domain::Money::new(amount, currency).into()
     }
-
-    /// Converts the amount of a request.
-    ///
-    /// # Errors
-    /// 400 that names `pointer/currency` when the currency does not exist.
-    pub fn into_contract(self, pointer: &str) -> Result<domain::Money, ApiError> {
-        Ok(domain::Money::new(self.amount, currency(&self.currency, &format!("{pointer}/currency"))?))
-    }
-
-    /// The minor units of an amount of a request, which has to be in the currency of the hotel.
-    ///
-    /// # Errors
-    /// 400 for an unknown currency or an amount above the limit of prices; 422 for another currency.
-    pub fn amount_in(self, currency: domain::Currency, pointer: &str) -> Result<i64, ApiError> {
-        let money = self.into_contract(pointer)?;
-        if money.amount > AMOUNT_MAX {
-            return Err(ApiError::invalid(
-                format!("{pointer}/amount"),
-                format!("must be at most {AMOUNT_MAX}"),
-            ));
-        }
-        if money.currency != currency {
-            let why = format!("the hotel's prices are in {currency}");
-            return Err(ApiError::unprocessable(format!("{pointer}/currency"), why));
-        }
-        Ok(money.amount)
-    }
 }
 
-/// Parses a currency code.
+/// The minor units of the money at `pointer` in a request, which has to be in the currency of the hotel.
 ///
 /// # Errors
-/// 400 that names the field.
-pub fn currency(code: &str, pointer: &str) -> Result<domain::Currency, ApiError> {
-    let known = iso_currency::Currency::from_code(code).is_some();
-    let currency = if known { code.parse().ok() } else { None };
-    currency.ok_or_else(|| ApiError::invalid(pointer, "not an ISO 4217 currency code, such as EUR"))
+/// 422 for another currency.
+pub fn amount_in(money: domain::Money, currency: domain::Currency, pointer: &str) -> Result<i64, ApiError> {
+    if money.currency != currency {
+        let why = format!("the hotel's prices are in {currency}");
+        return Err(ApiError::unprocessable(format!("{pointer}/currency"), why));
+    }
+    Ok(money.amount)
 }
 
 #[cfg(test)]
 mod tests {
+    use poem_openapi::registry::Registry;
+    use poem_openapi::types::Type;
+    use serde_json::{Value, json};
+
     use super::*;
 
     #[test]
-    fn only_existing_currencies_are_accepted() {
-        for (code, known) in
-            [("EUR", true), ("JPY", true), ("XQQ", false), ("eur", false), ("EURO", false), ("", false)]
-        {
-            let money = Money { amount: 1, currency: code.to_owned() }.into_contract("/amount");
-            assert_eq!(money.is_ok(), known, "{code}");
-            if let Err(error) = money {
-                assert_eq!(error.problem().errors()[0].pointer, "/amount/currency");
-            }
+    fn only_existing_currencies_and_limited_amounts_are_accepted() {
+        let faults = |amount: i64, currency: &str| {
+            let read = input::read::<domain::Money>(&json!({"amount": amount, "currency": currency}));
+            read.err().unwrap_or_default().iter().map(|fault| fault.path.clone()).collect::<Vec<_>>()
+        };
+        assert!(faults(0, "EUR").is_empty() && faults(1_000_000_000_000, "JPY").is_empty());
+        for code in ["XQQ", "eur", "EURO", ""] {
+            assert_eq!(faults(1, code), ["/currency"], "{code}");
         }
+        for amount in [-1, 1_000_000_000_001] {
+            assert_eq!(faults(amount, "EUR"), ["/amount"], "{amount}");
+        }
+    }
+
+    #[test]
+    fn requests_and_responses_have_the_same_schema() {
+        fn schema<T: Type>() -> Value {
+            let mut registry = Registry::new();
+            T::register(&mut registry);
+            json!(registry.schemas["Money"])
+        }
+        assert_eq!(schema::<Money>(), schema::<crate::Schema<domain::Money>>());
     }
 }

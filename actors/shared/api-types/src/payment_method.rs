@@ -3,8 +3,10 @@
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
+use domain::input::MethodCode;
 use domain::{Hotel, HotelMethod};
 use edge::ApiError;
+use input::{Faults, Input, Shape, Value};
 use poem_openapi::registry::MetaSchema;
 
 /// How a payment is made: by `card` through the bank, or to the hotel by the method with this [code](HotelMethod::as_str).
@@ -24,6 +26,21 @@ impl PaymentMethodCode {
     pub fn of(&self, hotel: &Hotel, pointer: &'static str) -> Result<HotelMethod, ApiError> {
         let why = "must be `cash`, `card_terminal`, `bank_transfer` or the id of an active one of the hotel's `payment_methods`";
         hotel.method(&self.0).ok_or_else(|| ApiError::unprocessable(pointer, why))
+    }
+}
+
+impl Input for PaymentMethodCode {
+    fn shape() -> Shape {
+        MethodCode::shape()
+    }
+    fn read(value: &Value, faults: &mut Faults) -> Self {
+        Self(MethodCode::read(value, faults))
+    }
+    fn write(code: &Self) -> Value {
+        MethodCode::write(&code.0)
+    }
+    fn blank() -> Self {
+        Self(MethodCode::blank())
     }
 }
 

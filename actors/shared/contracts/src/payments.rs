@@ -50,7 +50,7 @@ pub use payment::{
 pub use privacy::{
     ErasePayer, FindGuestPayments, GuestPayment, HastenVacuum, HoldDeleted, ListGuestPayments,
 };
-pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
+pub use receipt::{GetReceipt, GetRefundReceipt, Receipt, RefundReceipt};
 pub use reconciliation::{
     AreRecorded, BeginPass, CapturedPayment, EnterIntent, EnterSavedCard, FoundRefund, GetEpoch,
     GetReconciledUntil, GetReconciliationHealth, ListCaptured, MarkReconciled, PAGE_MAX, Pass, PassAdvanced,
@@ -144,7 +144,7 @@ protocol::contract! {
         ListGuestPayments,
         GetBankMode,
         AwaitPayment,
-        GetCreditNote,
+        GetRefundReceipt,
         GetReconciledUntil,
         AreRecorded,
         ListCaptured,

@@ -20,8 +20,8 @@ pub const TEMPLATES_MAX: usize = 500;
 pub const CONFIRMATION: &str = "confirmation";
 /// The built-in template of a payment's receipt.
 pub const RECEIPT: &str = "receipt";
-/// The built-in template of a refund's credit note.
-pub const CREDIT_NOTE: &str = "credit-note";
+/// The built-in template of a refund receipt.
+pub const REFUND_RECEIPT: &str = "refund-receipt";
 /// The built-in template of an invoice, and of the credit note that cancels one. Issued invoices never change, so it cannot be overridden.
 pub const INVOICE: &str = "tax-invoice";
 /// The built-in template of a hotel's report.
@@ -31,7 +31,7 @@ pub const EMERGENCY_LIST: &str = "emergency-list";
 
 /// Whether there is a built-in template of this name.
 pub fn is_built_in(name: &str) -> bool {
-    [CONFIRMATION, RECEIPT, CREDIT_NOTE, INVOICE, REPORT, EMERGENCY_LIST].contains(&name)
+    [CONFIRMATION, RECEIPT, REFUND_RECEIPT, INVOICE, REPORT, EMERGENCY_LIST].contains(&name)
 }
 
 /// The services whose data a built-in template shows. Only they render documents from it that are valid: everyone else could

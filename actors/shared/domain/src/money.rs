@@ -1,6 +1,12 @@
 //! Amounts of money, in minor units of a currency.
 
+use input::{Code, Faults, Input};
 use serde::{Deserialize, Serialize};
+
+use crate::input::AMOUNT_MAX;
+
+/// The greatest integer that every JSON parser reads exactly.
+const JSON_INTEGER_MAX: i64 = (1 << 53) - 1;
 
 /// An ISO 4217 code of three capital letters. APIs check that the currency exists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -90,11 +96,18 @@ impl std::fmt::Debug for Currency {
     }
 }
 
-/// An amount in minor units (cents) of a currency.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+/// An amount of money.
+///
+/// Requests and responses share its schema, so that has room for sums. An input is at most [`AMOUNT_MAX`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, Input)]
+#[input(check = Self::check_limit)]
 pub struct Money {
-    /// Minor units. Negative amounts are payments in the opposite direction.
+    /// The amount in minor units of the currency: `12900` for 129.00 EUR, `129` for 129 JPY.
+    ///
+    /// Negative amounts are payments in the opposite direction.
+    #[input(input::Money<0, JSON_INTEGER_MAX>)]
     pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
     pub currency: Currency,
 }
 
@@ -106,5 +119,10 @@ impl Money {
     /// Zero, in `currency`.
     pub const fn zero(currency: Currency) -> Self {
         Self { amount: 0, currency }
+    }
+
+    fn check_limit(&self, faults: &mut Faults) {
+        let range = Code::new("out-of-range").with("min", 0).with("max", AMOUNT_MAX);
+        faults.require("amount", self.amount <= AMOUNT_MAX, range);
     }
 }

@@ -167,13 +167,15 @@ pub(crate) fn check(hotel: &mut Hotel, faults: &mut Faults) {
     faults.require("cash_step_amount", is_payable, Code::new("not-a-cash-step"));
 }
 
-fn is_id(id: &str) -> bool {
+pub(crate) fn is_code(code: &str) -> bool {
     let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
-    (2..=ID_CHARS_MAX).contains(&id.len())
-        && id.starts_with(|first: char| first.is_ascii_lowercase())
-        && id.bytes().all(is_plain)
-        && !id.starts_with("pm_")
-        && !RESERVED.contains(&id)
+    (2..=ID_CHARS_MAX).contains(&code.len())
+        && code.starts_with(|first: char| first.is_ascii_lowercase())
+        && code.bytes().all(is_plain)
+}
+
+fn is_id(id: &str) -> bool {
+    is_code(id) && !id.starts_with("pm_") && !RESERVED.contains(&id)
 }
 
 /// `mb_way` for "MB WAY", or else `method_1`.

@@ -9,7 +9,7 @@ pub const INVOICE: &str = include_str!("../templates/tax-invoice.md");
 /// The template of a payment's receipt.
 pub const RECEIPT: &str = include_str!("../templates/receipt.md");
 /// The template of a refund's receipt.
-pub const REFUND_RECEIPT: &str = include_str!("../templates/credit-note.md");
+pub const REFUND_RECEIPT: &str = include_str!("../templates/refund-receipt.md");
 
 /// Enough for the invoice of a company, which has up to 6,000 lines with 600 kB of text.
 pub const LIMITS: Limits = Limits {

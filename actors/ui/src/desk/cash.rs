@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    BookingNumber, CASH_REASON_CHARS_MAX, CashDay, CashEntry, CashKind, CashOfPerson, GetCashDay, Origin,
-    PaymentFigures, PaymentKind, RecordCash, ReverseCashEntry,
+    BookingNumber, CashDay, CashEntry, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin,
+    PaymentFigures, PaymentKind, ReverseCashEntry,
 };
 use contracts::scope;
 use contracts::users::GetStaffNames;
 use domain::{Date, UserId};
-use input::{Input, Int, Money, Text};
+use input::{Input, Int};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -27,16 +27,6 @@ struct Shown {
     /// The number of the last entry of the page before.
     #[input(Int<0, 2_000_000_000>, default)]
     after: u32,
-}
-
-#[derive(Clone, Input)]
-struct NewEntry {
-    #[input(Text<1, 20>)]
-    kind: String,
-    #[input(Money<0, 1_000_000_000_000>)]
-    amount: i64,
-    #[input(Option<Text<0, CASH_REASON_CHARS_MAX>>)]
-    reason: Option<String>,
 }
 
 #[derive(Clone, Input)]
@@ -86,14 +76,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
     let hotel = desk.hotel.id;
     let locale = context.locale;
-    let mut form = Form::<NewEntry>::new(&context);
+    let mut form = Form::<CashEntryCreate>::new(&context);
     let kinds =
         CashKind::BY_HAND.into_iter().filter(|kind| desk.hotel.takes_cash() || *kind != CashKind::CashIn);
     form.offer("/kind", kinds.map(|kind| Choice::new(kind.as_str(), kind_name(&context, kind))));
-    if let Some(NewEntry { kind, amount, reason }) = form.submitted(&context, &fields)? {
-        let kind =
-            CashKind::BY_HAND.into_iter().find(|one| one.as_str() == kind).ok_or(PageError::BadRequest)?;
-        let command = RecordCash { hotel, kind, amount, reason };
+    if let Some(new) = form.submitted(&context, &fields)? {
+        let command = new.command(hotel);
+        let kind = command.kind;
         if let Some(entry) = form.send(&context, &desk.call, command).await? {
             let amount = format::amount(locale, entry.amount.saturating_abs(), entry.currency);
             let (tone, message) = match entry.amount {

@@ -3,7 +3,7 @@
 use contracts::payments::{
     BookedRooms, FindingDetails, FindingKind, RequestRefund, ResolveFinding, rooms_text,
 };
-use contracts::reservations::BookingNumber;
+use contracts::reservations::{BookingNumber, REASON_CHARS_MAX};
 use contracts::scope;
 use domain::PaymentId;
 use input::{Input, Text};
@@ -79,7 +79,7 @@ pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails)
 #[derive(Clone, Input)]
 struct Resolution {
     payment: PaymentId,
-    #[input(Text<1, 200>)]
+    #[input(Text<1, REASON_CHARS_MAX>)]
     note: String,
 }
 

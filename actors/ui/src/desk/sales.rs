@@ -1,12 +1,12 @@
 //! Sales without a booking: the form with the latest sales, and the receipt of one.
 
 use contracts::reservations::{
-    GetSale, ListSales, NewSaleLine, REASON_CHARS_MAX, RecordSale, ReverseSale, SALE_LINES_MAX, Sale,
-    SaleLine,
+    GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, Sale, SaleLine, SaleReverse,
 };
 use contracts::scope;
+use domain::input::MethodCode;
 use domain::{Extra, Hotel, TaxAmount};
-use input::{Input, Int, List, Text};
+use input::{Input, Int, List};
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::authors::Authors;
@@ -32,14 +32,8 @@ struct Shown {
 struct NewSale {
     #[input(List<NewSaleLine, 0, SALE_LINES_MAX>, default)]
     lines: Vec<NewSaleLine>,
-    #[input(Text<1, 20>)]
+    #[input(MethodCode)]
     method: String,
-}
-
-#[derive(Clone, Input)]
-struct NewReversal {
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    reason: String,
 }
 
 #[derive(Serialize)]
@@ -90,8 +84,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::<NewSale>::new(&context);
     let items: Vec<_> = hotel.postable_items().map(|item| item_choice(locale, hotel, &item)).collect();
     let has_articles = !items.is_empty();
-    form.offer("/lines/extra", items);
-    form.offer("/lines/tax", tax_choices(locale, &desk));
+    form.offer("/lines/extra_id", items);
+    form.offer("/lines/tax_percent", tax_choices(locale, &desk));
     form.offer(
         "/method",
         hotel.methods().map(|one| Choice::new(one.as_str(), methods::method_name(locale, one))),
@@ -134,8 +128,8 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
     let hotel = desk.hotel.id;
     let locale = context.locale;
     let number: u32 = context.param("sale")?;
-    let mut form = Form::<NewReversal>::new(&context);
-    if let Some(NewReversal { reason }) = form.submitted(&context, &fields)?
+    let mut form = Form::<SaleReverse>::new(&context);
+    if let Some(SaleReverse { reason }) = form.submitted(&context, &fields)?
         && form.send(&context, &desk.call, ReverseSale { hotel, number, reason }).await?.is_some()
     {
         let done = text!(locale, "desk-sale-reversal-recorded");

@@ -1,112 +1,111 @@
 //! Operations on the account of a company.
 
-use api_types::{Money, PaymentMethodCode, Schema, contract_date, id_in_body, id_in_path, scope};
-use contracts::payments::HotelMethod;
+use api_types::{Body, PaymentMethodCode, contract_date, id_in_path, scope};
 use contracts::reservations::{
-    AccountEntry, AllocateCompanyPayment, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
-    GetStatement, InvoiceCompany, Nights, Payout, RecordCompanyPayment, ReverseCompanyPayment,
-    SettleBookings, WriteOffCompanyItem, WriteOffKind,
+    ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyTransfer, CompanyWriteOffCreate,
+    GetAccount, GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX,
+    InvoiceCompany, Nights, Payout, REASON_CHARS_MAX, RecordCompanyPayment, ReverseCompanyPayment,
+    SettleBookings,
 };
-use domain::{CompanyId, HotelId, InvoiceId};
+use domain::{CompanyId, Date, HotelId, InvoiceId, ReservationId};
 use edge::{ApiError, Created, CreatedUnversioned, Json, SignedIn};
+use group::Call;
+use input::{Input, List, Text};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Object, OpenApi};
 
 use super::shapes::{CompanyAccount, CompanyCommission, CompanyEntry, CompanyStatement, ReceivablesReport};
 use crate::money::invoices::{Invoice, created};
-use crate::reservation::operations::line;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
 /// The charges to invoice.
-#[derive(Object)]
+#[derive(Input)]
 struct CompanyInvoiceCreate {
     /// The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
-    until: edge::Date,
+    until: Date,
     /// Only the charges of this reservation.
-    #[oai(validator(max_length = 64))]
-    reservation_id: Option<String>,
+    reservation_id: Option<ReservationId>,
 }
 
-/// Money that a company has paid, or that it has got back.
-#[derive(Object)]
+/// Money that a company has paid.
+#[derive(Input)]
 struct CompanyPaymentCreate {
-    /// In the currency of the hotel.
-    amount: Money,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
-    method: Option<PaymentMethodCode>,
-    /// The text of the transfer.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    reference: Option<String>,
-    /// The day on which the money moved, today at the latest. The entry is posted today all the same.
-    value_date: Option<edge::Date>,
+    #[input(flatten)]
+    transfer: CompanyTransfer,
     /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
-    #[oai(validator(max_items = 200, max_length = 64))]
-    invoice_ids: Option<Vec<String>>,
-    /// Records a refund instead: the hotel has paid this much of the company's credit back to it.
-    #[oai(default)]
-    pay_out: bool,
+    #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, sparse)]
+    invoice_ids: Vec<InvoiceId>,
+}
+
+/// Credit that the hotel has paid back to a company.
+#[derive(Input)]
+struct CompanyRefundCreate {
+    #[input(flatten)]
+    transfer: CompanyTransfer,
 }
 
 /// The reservations to settle with a portal or an agent.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct CompanySettlementCreate {
     /// Some of the account's `unsettled_reservations`.
-    #[oai(validator(min_items = 1, max_items = 1000, max_length = 64))]
-    reservation_ids: Vec<String>,
+    #[input(List<ReservationId, 1, INVOICED_BOOKINGS_MAX>)]
+    reservation_ids: Vec<ReservationId>,
     /// The money that has moved for them, if any.
     payout: Option<CompanyPayoutCreate>,
 }
 
 /// A portal's payout, a payment net of commission, or commission that the hotel has paid.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct CompanyPayoutCreate {
-    /// In the currency of the hotel.
-    amount: Money,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
-    method: Option<PaymentMethodCode>,
-    /// The text of the transfer.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    reference: Option<String>,
-    /// The day on which the money moved, today at the latest.
-    value_date: Option<edge::Date>,
+    #[input(flatten)]
+    transfer: CompanyTransfer,
     /// The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
-    #[oai(default)]
+    #[input(default)]
     pay_out: bool,
 }
 
-/// An amount that the hotel gives up.
-#[derive(Object)]
-struct CompanyWriteOffCreate {
-    /// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
-    #[oai(validator(minimum(value = "1"), maximum(value = "4294967295")))]
-    entry_number: u32,
-    /// At most its open amount, in the currency of the hotel.
-    amount: Money,
-    /// The expense. Credit can only be written off as `rounding`.
-    kind: Schema<WriteOffKind>,
-    /// An erasure keeps it, so it must not name a guest.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: Option<String>,
-}
-
 /// Why an entry is reversed.
-#[derive(Object)]
+#[derive(Input)]
 struct CompanyEntryReverse {
     /// An erasure keeps it, so it must not name a guest.
-    #[oai(validator(min_length = 1, max_length = 200))]
+    #[input(Text<1, REASON_CHARS_MAX>)]
     reason: String,
 }
 
 /// The invoices to settle.
-#[derive(Object)]
+#[derive(Input)]
 struct CompanyPaymentAllocate {
     /// In this order; by default all that are open, the oldest first.
-    #[oai(validator(max_items = 200, max_length = 64))]
-    invoice_ids: Option<Vec<String>>,
+    #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, sparse)]
+    invoice_ids: Vec<InvoiceId>,
+}
+
+impl Api {
+    /// Records a payment, or a refund if its amount is negative.
+    async fn record(
+        &self,
+        call: &Call,
+        (hotel, company): (HotelId, CompanyId),
+        transfer: CompanyTransfer,
+        invoices: Vec<InvoiceId>,
+    ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
+        let CompanyTransfer { amount, payment_method, reference, value_date } = transfer;
+        let method =
+            PaymentMethodCode(payment_method).of(&self.0.hotel(call, hotel).await?, "/payment_method")?;
+        let request = RecordCompanyPayment {
+            hotel,
+            company,
+            amount,
+            method,
+            reference,
+            value_date,
+            invoices,
+            refuses_excess: false,
+        };
+        Ok(posted(hotel, self.0.call(call, request).await?))
+    }
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Companies")]
@@ -128,15 +127,15 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        new: Json<CompanyInvoiceCreate>,
+        new: Body<CompanyInvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
         let CompanyInvoiceCreate { until, reservation_id } = new.0;
         let request = InvoiceCompany {
             hotel,
             company,
-            until: contract_date(until),
-            reservation: reservation_id.map(|id| id_in_body(&id, "/reservation_id")).transpose()?,
+            until,
+            reservation: reservation_id,
             is_test: self.0.links.sandbox,
             letterhead: guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string(),
         };
@@ -147,7 +146,6 @@ impl Api {
     ///
     /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
     /// the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
-    /// With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(
         path = "/hotels/:hotel_id/companies/:company_id/payments",
         method = "post",
@@ -160,27 +158,32 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        new: Json<CompanyPaymentCreate>,
+        new: Body<CompanyPaymentCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let CompanyPaymentCreate { amount, method, reference, value_date, invoice_ids, pay_out } = new.0;
-        let reference = line(reference, "/reference")?;
-        let invoices = invoices(invoice_ids)?;
-        let settings = self.0.hotel(&caller.call(), hotel).await?;
-        let method = method.map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&settings, "/method"))?;
-        let amount = amount.amount_in(settings.currency, "/amount")?;
-        let amount = if pay_out { -amount } else { amount };
-        let request = RecordCompanyPayment {
-            hotel,
-            company,
-            amount,
-            method,
-            reference,
-            value_date: value_date.map(contract_date),
-            invoices,
-            refuses_excess: false,
-        };
-        Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
+        let CompanyPaymentCreate { transfer, invoice_ids } = new.0;
+        self.record(&caller.call(), ids(&hotel_id, &company_id)?, transfer, invoice_ids).await
+    }
+
+    /// Record a refund to a company
+    ///
+    /// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
+    /// people need a recent sign-in.
+    #[oai(
+        path = "/hotels/:hotel_id/companies/:company_id/refunds",
+        method = "post",
+        operation_id = "createCompanyRefund"
+    )]
+    async fn refund(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        new: Body<CompanyRefundCreate>,
+    ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
+        let transfer = CompanyTransfer { amount: -new.0.transfer.amount, ..new.0.transfer };
+        self.record(&caller.call(), ids(&hotel_id, &company_id)?, transfer, Vec::new()).await
     }
 
     /// Settle reservations with a portal or an agent
@@ -200,25 +203,17 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        new: Json<CompanySettlementCreate>,
+        new: Body<CompanySettlementCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
         let CompanySettlementCreate { reservation_ids, payout } = new.0;
-        let named = reservation_ids.iter().enumerate();
-        let reservations = named
-            .map(|(index, id)| id_in_body(id, &format!("/reservation_ids/{index}")))
-            .collect::<Result<_, _>>()?;
-        let mut request = SettleBookings { hotel, company, reservations, payout: None };
-        if let Some(CompanyPayoutCreate { amount, method, reference, value_date, pay_out }) = payout {
+        let mut request = SettleBookings { hotel, company, reservations: reservation_ids, payout: None };
+        if let Some(CompanyPayoutCreate { transfer, pay_out }) = payout {
+            let CompanyTransfer { amount, payment_method, reference, value_date } = transfer;
             let settings = self.0.hotel(&caller.call(), hotel).await?;
-            let amount = amount.amount_in(settings.currency, "/payout/amount")?;
-            request.payout = Some(Payout {
-                amount: if pay_out { -amount } else { amount },
-                method: method
-                    .map_or(Ok(HotelMethod::BankTransfer), |code| code.of(&settings, "/payout/method"))?,
-                reference: line(reference, "/payout/reference")?,
-                value_date: value_date.map(contract_date),
-            });
+            let method = PaymentMethodCode(payment_method).of(&settings, "/payout/payment_method")?;
+            let amount = if pay_out { -amount } else { amount };
+            request.payout = Some(Payout { amount, method, reference, value_date });
         }
         Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
     }
@@ -240,18 +235,10 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        new: Json<CompanyWriteOffCreate>,
+        new: Body<CompanyWriteOffCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let CompanyWriteOffCreate { entry_number, amount, kind, reason } = new.0;
-        let request = WriteOffCompanyItem {
-            hotel,
-            company,
-            entry: entry_number,
-            amount: amount.into_contract("/amount")?,
-            kind: kind.0,
-            reason: line(reason, "/reason")?,
-        };
+        let request = new.0.command(hotel, company, self.0.hotel(&caller.call(), hotel).await?.currency);
         Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
     }
 
@@ -270,7 +257,7 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        /// The `number` of the entry
+        /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
@@ -294,9 +281,9 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        /// The `number` of the entry
+        /// The number of the entry
         entry_number: Path<u32>,
-        why: Json<CompanyEntryReverse>,
+        why: Body<CompanyEntryReverse>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
         let request = ReverseCompanyPayment { hotel, company, entry: entry_number.0, reason: why.0.reason };
@@ -318,12 +305,12 @@ impl Api {
         hotel_id: Path<String>,
         /// The company
         company_id: Path<String>,
-        /// The `number` of the entry
+        /// The number of the entry
         entry_number: Path<u32>,
-        wanted: Json<CompanyPaymentAllocate>,
+        wanted: Body<CompanyPaymentAllocate>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let invoices = invoices(wanted.0.invoice_ids)?;
+        let invoices = wanted.0.invoice_ids;
         let request = AllocateCompanyPayment { hotel, company, entry: entry_number.0, invoices };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
@@ -426,9 +413,4 @@ fn posted(hotel: HotelId, entry: AccountEntry) -> CreatedUnversioned<CompanyEntr
 
 fn ids(hotel: &str, company: &str) -> Result<(HotelId, CompanyId), ApiError> {
     Ok((id_in_path(hotel)?, id_in_path(company)?))
-}
-
-fn invoices(ids: Option<Vec<String>>) -> Result<Vec<InvoiceId>, ApiError> {
-    let ids = ids.into_iter().flatten().enumerate();
-    ids.map(|(index, id)| id_in_body(&id, &format!("/invoice_ids/{index}"))).collect()
 }

@@ -30,13 +30,15 @@ enum CompanyEntryKind {
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct CompanyEntry {
     /// Counts the entries of the account, from 1.
-    number: u32,
+    entry_number: u32,
     /// The kind of the entry.
     kind: CompanyEntryKind,
     /// The local date of its posting.
     date: edge::Date,
-    /// Positive if it raises the company's debt.
-    amount: Balance,
+    /// In minor units; positive if it raises the company's debt.
+    amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    currency: String,
     /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     open: Balance,
     /// The invoice or the credit note.
@@ -46,7 +48,7 @@ pub(super) struct CompanyEntry {
     /// The date by which an invoice is to be paid.
     due_on: Option<edge::Date>,
     /// How a payment was made.
-    method: Option<PaymentMethodCode>,
+    payment_method: Option<PaymentMethodCode>,
     /// The text of a transfer.
     reference: Option<String>,
     /// The day on which the money moved, if one was entered.
@@ -59,9 +61,9 @@ pub(super) struct CompanyEntry {
     reason: Option<String>,
     /// The entries that it settles, or that settle it.
     allocations: Vec<CompanyAllocation>,
-    /// The `number` of the entry that this one cancels.
+    /// The entry that this one cancels.
     cancels_entry_number: Option<u32>,
-    /// The `number` of the entry that has cancelled this one.
+    /// The entry that has cancelled this one.
     cancelled_by_entry_number: Option<u32>,
     /// The user or client that posted it.
     by: String,
@@ -71,12 +73,12 @@ pub(super) struct CompanyEntry {
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct CompanyAllocation {
-    /// The `number` of the other entry.
+    /// The other entry.
     entry_number: u32,
     /// The invoice; absent if neither entry is one.
     invoice_id: Option<String>,
-    /// The part.
-    amount: Money,
+    /// The part, in minor units of the entry's currency.
+    amount: i64,
 }
 
 /// The open amounts of invoices by the days since they were due.
@@ -223,7 +225,7 @@ struct ReservationCommission {
 impl From<AccountEntry> for CompanyEntry {
     fn from(entry: AccountEntry) -> Self {
         let currency = entry.currency;
-        let (method, reference, value_date) = match &entry.item {
+        let (payment_method, reference, value_date) = match &entry.item {
             AccountItem::Payment { method, reference, value_date } => {
                 (Some(Some(*method).into()), reference.clone(), value_date.map(date))
             }
@@ -241,10 +243,10 @@ impl From<AccountEntry> for CompanyEntry {
         let allocation = |one: &Allocation| CompanyAllocation {
             entry_number: one.entry,
             invoice_id: one.invoice.as_ref().map(|invoice| invoice.id.to_string()),
-            amount: Money::new(one.amount, currency),
+            amount: one.amount,
         };
         Self {
-            number: entry.number,
+            entry_number: entry.number,
             kind: match entry.kind() {
                 EntryKind::Invoice => CompanyEntryKind::Invoice,
                 EntryKind::CreditNote => CompanyEntryKind::CreditNote,
@@ -258,12 +260,13 @@ impl From<AccountEntry> for CompanyEntry {
                 EntryKind::SettlementReversal => CompanyEntryKind::SettlementReversal,
             },
             date: date(entry.date),
-            amount: Balance::new(entry.amount, currency),
+            amount: entry.amount,
+            currency: currency.to_string(),
             open: Balance::new(entry.open(), currency),
             invoice_id: entry.document().map(|document| document.id.to_string()),
             invoice_number: entry.document().map(|document| document.number.clone()),
             due_on: entry.due_on().map(date),
-            method,
+            payment_method,
             reference,
             value_date,
             write_off_kind,

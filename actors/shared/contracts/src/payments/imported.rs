@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{DisputeSums, HotelMethod, PaidOut, Payable, RefundReason};
 
-/// Records a payment of an imported reservation. Its receipt, credit notes and intent stay on the other
+/// Records a payment of an imported reservation. Its receipt, refund receipts and intent stay on the other
 /// server, so the hotel pays out any refunds itself. A repeated request has no effect.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]

@@ -4,7 +4,7 @@ use domain::{Date, HotelId, InvoiceId, Money, PaymentId, RefundId, ReservationId
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{CreditNote, Dispute, HotelMethod, Refund, RefundStatus};
+use super::{Dispute, HotelMethod, Refund, RefundReceipt, RefundStatus};
 use crate::scope;
 
 /// Callers who may read payments. The query then checks that each payment is visible to the caller.
@@ -84,7 +84,7 @@ pub struct Payment {
     /// Increases with each change. Used as the ETag.
     pub version: u64,
     /// Ordered by number.
-    pub credit_notes: Vec<CreditNote>,
+    pub refund_receipts: Vec<RefundReceipt>,
     /// Why staff have to act; empty if there is nothing to do.
     pub attention: Vec<Attention>,
     /// Whether the open payment is being cancelled at the bank.

@@ -38,7 +38,7 @@ pub struct GuestPayment {
     pub awaits_staff: bool,
 }
 
-/// Anonymises the payments of a reservation, and their receipts and credit notes. Numbers, amounts and dates stay.
+/// Anonymises the payments of a reservation, and their receipts and refund receipts. Numbers, amounts and dates stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -52,7 +52,7 @@ pub struct ErasePayer {
     pub address: Option<AddressHash>,
     /// Only the payments made by the guest of this stay.
     pub stay: Option<u16>,
-    /// Leaves receipts and credit notes as they were issued.
+    /// Leaves receipts and refund receipts as they were issued.
     pub keeps_documents: bool,
     pub urgency: Urgency,
 }

@@ -13,34 +13,34 @@ pub struct GetReceipt {
     pub payment: PaymentId,
 }
 
-/// Reads the data of a refund receipt, for the template `credit-note` of the pdf service.
+/// Reads the data of a refund receipt, for the template `refund-receipt` of the pdf service.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Receipt, route = Route::Slot(self.payment.slot()), access = READERS)]
-pub struct GetCreditNote {
+pub struct GetRefundReceipt {
     pub payment: PaymentId,
-    /// `CN-000123`.
+    /// `RF-000123`.
     pub number: String,
 }
 
-/// A refund receipt, which the API calls a credit note. A refund that succeeded reduces the amount paid, but the receipt of the
+/// A refund receipt. A refund that succeeded reduces the amount paid, but the receipt of the
 /// payment is never changed. If the bank returns the money of a refund later, another refund receipt reverses the first one.
 /// Numbers are consecutive for each hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CreditNote {
-    /// `CN-000123`.
+pub struct RefundReceipt {
+    /// `RF-000123`.
     pub number: String,
     pub refund: RefundId,
     /// The amount of the refund.
     pub amount: Money,
     pub issued_at: Timestamp,
-    /// The credit note that this one reverses.
+    /// The refund receipt that this one reverses.
     pub reverses: Option<String>,
 }
 
-/// The data of a receipt or of a credit note.
+/// The data of a receipt or of a refund receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
-    /// `R-000123` or `CN-000123`.
+    /// `R-000123` or `RF-000123`.
     pub number: String,
     pub hotel: domain::HotelId,
     /// JSON for the template.

@@ -22,7 +22,7 @@ pub enum Refusal {
     },
     /// A receipt exists only once the payment has succeeded.
     NoReceipt,
-    NoSuchCreditNote,
+    NoSuchRefundReceipt,
     NoSuchRefund,
     /// Only a refund that failed can be retried or settled in another way.
     RefundNotFailed,

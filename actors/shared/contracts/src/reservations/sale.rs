@@ -1,8 +1,9 @@
 //! Sales without a booking, such as a coffee or a gift voucher for a passer-by. A sale is charged and paid in one step, so it has no
 //! balance. It has no personal data. Amounts are in minor units.
 
+use domain::input::PositiveAmount;
 use domain::{Currency, Date, ExtraId, HotelId, Liability, Percent, TaxAmount};
-use input::{Input, Int, Money, Text};
+use input::{Input, Int, Text};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -85,17 +86,20 @@ impl Sale {
 /// A line to sell: an article or an extra, or else a description with a price and a rate of tax.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct NewSaleLine {
+    /// One of the hotel's articles or extras, at its present price and with its tax.
+    #[input(name = "extra_id")]
     pub extra: Option<ExtraId>,
-    /// An erasure does not remove it, so it must not name a guest.
+    /// The text on the receipt. An erasure keeps it, so it must not name a guest.
     #[input(Option<Text<1, DESCRIPTION_CHARS_MAX>>)]
     pub description: Option<String>,
-    /// Absent: 1.
-    #[input(Option<Int<1, 1_000>>)]
+    /// How many; 1 by default.
+    #[input(Option<Int<1, { SALE_QUANTITY_MAX as i64 }>>)]
     pub quantity: Option<u32>,
-    /// The price of one, with its tax. An article takes one only if it is a liability.
-    #[input(Option<Money<1, 1_000_000_000_000>>)]
+    /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
+    #[input(Option<PositiveAmount>)]
     pub unit_amount: Option<i64>,
-    /// 0, or one of the hotel's rates.
+    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
+    #[input(name = "tax_percent")]
     pub tax: Option<Percent>,
 }
 

@@ -1,12 +1,12 @@
 //! The account of a company: its terms, its open items, and the buttons of its entries.
 
 use contracts::reservations::{
-    AccountEntry, AccountItem, AllocateCompanyPayment, BookingNumber, EntryKind, GetAccount, IssueCreditNote,
-    REASON_CHARS_MAX, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
+    AccountEntry, AccountItem, AllocateCompanyPayment, BookingNumber, EntryKind, EntryNumber, GetAccount,
+    IssueCreditNote, REASON_CHARS_MAX, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
-use input::{Input, Int, Text};
+use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -179,7 +179,7 @@ pub(super) fn percent(locale: Locale, rate: domain::Percent) -> String {
 
 #[derive(Clone, Input)]
 struct EntryButton {
-    #[input(Int<1, { u32::MAX as i64 }>)]
+    #[input(EntryNumber)]
     entry: u32,
     /// Cancels this invoice, in place of a payment.
     invoice: Option<InvoiceId>,

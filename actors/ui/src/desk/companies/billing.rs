@@ -1,13 +1,12 @@
 //! The forms that invoice a company and record its payments.
 
-use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany,
-    PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Uninvoiced,
+    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, CompanyTransfer, GetAccount,
+    INVOICED_BOOKINGS_MAX, InvoiceCompany, RecordCompanyPayment, Uninvoiced,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId, ReservationId};
-use input::{Input, List, Money, Text};
+use input::{Input, List};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -115,13 +114,8 @@ pub(in crate::desk) async fn invoice(
 
 #[derive(Clone, Input)]
 struct NewPayment {
-    #[input(Money<1, 1_000_000_000_000>)]
-    amount: i64,
-    #[input(Text<1, 20>)]
-    method: String,
-    #[input(Option<Text<0, PAYMENT_REFERENCE_CHARS_MAX>>)]
-    reference: Option<String>,
-    value_date: Option<Date>,
+    #[input(flatten)]
+    transfer: CompanyTransfer,
     #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, default)]
     invoice_ids: Vec<InvoiceId>,
     #[input(default)]
@@ -157,10 +151,11 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
     let amount = |minor| format::amount(locale, minor, account.currency);
     let mut form = Form::<NewPayment>::new(&context);
     if is_refund {
-        form = Form::showing(&context, NewPayment { amount: account.ages.credit, ..form.value });
+        form.value.transfer.amount = account.ages.credit;
+        form = Form::showing(&context, form.value);
     }
-    form.offer("/method", methods::choices(locale, desk.hotel.methods()));
-    form.fill("/method", HotelMethod::BankTransfer.as_str());
+    form.offer("/payment_method", methods::choices(locale, desk.hotel.methods()));
+    form.fill("/payment_method", domain::HotelMethod::BankTransfer.as_str());
     let invoices = account.open_items.iter().filter_map(|entry| Some((entry.document()?, entry.open())));
     let choices = invoices
         .map(|(document, open)| Choice::new(document.id, format!("{} · {}", document.number, amount(open))));
@@ -169,10 +164,10 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
         let command = RecordCompanyPayment {
             hotel,
             company,
-            amount: if is_refund { -new.amount } else { new.amount },
-            method: desk.hotel.method(&new.method).ok_or(PageError::BadRequest)?,
-            reference: new.reference,
-            value_date: new.value_date,
+            amount: if is_refund { -new.transfer.amount } else { new.transfer.amount },
+            method: desk.hotel.method(&new.transfer.payment_method).ok_or(PageError::BadRequest)?,
+            reference: new.transfer.reference,
+            value_date: new.transfer.value_date,
             invoices: new.invoice_ids,
             refuses_excess: !new.keep_excess,
         };

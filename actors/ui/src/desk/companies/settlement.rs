@@ -6,8 +6,9 @@ use contracts::reservations::{
     SettleBookings,
 };
 use contracts::scope;
+use domain::input::{MethodCode, PositiveAmount};
 use domain::{Date, ReservationId};
-use input::{Input, List, Money, Text};
+use input::{Input, List, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -21,11 +22,11 @@ use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, templat
 struct NewSettlement {
     #[input(List<ReservationId, 0, INVOICED_BOOKINGS_MAX>, default)]
     reservation_ids: Vec<ReservationId>,
-    #[input(Option<Money<1, 1_000_000_000_000>>)]
+    #[input(Option<PositiveAmount>)]
     amount: Option<i64>,
     #[input(default)]
     pay_out: bool,
-    #[input(Text<1, 20>)]
+    #[input(MethodCode)]
     method: String,
     #[input(Option<Text<0, PAYMENT_REFERENCE_CHARS_MAX>>)]
     reference: Option<String>,

@@ -1,10 +1,7 @@
 //! The form that writes off an open item of a company.
 
-use contracts::reservations::{
-    AccountEntry, GetAccount, REASON_CHARS_MAX, WriteOffCompanyItem, WriteOffKind,
-};
+use contracts::reservations::{AccountEntry, CompanyWriteOffCreate, EntryNumber, GetAccount, WriteOffKind};
 use contracts::scope;
-use input::{Input, Int, Money, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -13,19 +10,6 @@ use super::{href, open};
 use crate::desk::frame::Section;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
-
-type EntryNumber = Int<1, { u32::MAX as i64 }>;
-
-#[derive(Clone, Input)]
-struct NewWriteOff {
-    #[input(EntryNumber)]
-    entry_number: u32,
-    #[input(Money<1, 1_000_000_000_000>)]
-    amount: i64,
-    kind: WriteOffKind,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
-}
 
 #[derive(Serialize)]
 struct WriteOffPage {
@@ -48,7 +32,7 @@ pub(in crate::desk) async fn write_off(
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let items = &account.open_items;
     let linked = fields.one::<EntryNumber, u32>("entry_number");
-    let mut form = Form::<NewWriteOff>::new(&context);
+    let mut form = Form::<CompanyWriteOffCreate>::new(&context);
     if let Some(item) = items.iter().find(|item| Some(item.number) == linked).or(items.first()) {
         form = Form::showing(&context, rest_of(item));
     }
@@ -58,9 +42,8 @@ pub(in crate::desk) async fn write_off(
     };
     form.offer("/entry_number", items.iter().map(choice));
     form.offer("/kind", WriteOffKind::ALL.map(|kind| Choice::new(kind.as_str(), kind_name(locale, kind))));
-    if let Some(NewWriteOff { entry_number, amount, kind, reason }) = form.submitted(&context, &fields)? {
-        let amount = domain::Money::new(amount, account.currency);
-        let command = WriteOffCompanyItem { hotel, company, entry: entry_number, amount, kind, reason };
+    if let Some(new) = form.submitted(&context, &fields)? {
+        let command = new.command(hotel, company, account.currency);
         if form.send(&context, &desk.call, command).await?.is_some() {
             let message = text!(locale, "desk-company-written-off");
             return Ok(context.redirect_with(&href(&desk, company), "", message));
@@ -80,7 +63,7 @@ pub(super) fn kind_name(locale: Locale, kind: WriteOffKind) -> String {
 }
 
 /// The form's first values: all that is open.
-fn rest_of(item: &AccountEntry) -> NewWriteOff {
+fn rest_of(item: &AccountEntry) -> CompanyWriteOffCreate {
     let kind = if item.open() < 0 { WriteOffKind::Rounding } else { WriteOffKind::BadDebt };
-    NewWriteOff { entry_number: item.number, amount: item.open().abs(), kind, reason: None }
+    CompanyWriteOffCreate { entry_number: item.number, amount: item.open().abs(), kind, reason: None }
 }

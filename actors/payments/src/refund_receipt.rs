@@ -1,4 +1,4 @@
-//! The data of a refund receipt, which the API calls a credit note, for the PDF document. It states no tax.
+//! The data of a refund receipt, for the PDF document. It states no tax.
 
 use contracts::payments::{BankMode, Receipt, Refusal};
 use contracts::reservations::BookingNumber;
@@ -6,12 +6,13 @@ use group::View;
 use serde_json::{Value, json};
 
 use crate::receipt::{hotel, instant, invoice_address, method_key, reason_key, reason_text, stored_text};
-use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
+use crate::state::{Record, RefundReceiptRow, receipt_number, refund_receipt_number};
 
-/// The credit note with this number.
-pub(crate) fn credit_note(view: &View<'_>, record: &Record, number: &str) -> Result<Receipt, Refusal> {
-    let found = (1..).zip(&record.credit_notes).find(|(_, note)| credit_note_number(note.number) == number);
-    let (nth, note) = found.ok_or(Refusal::NoSuchCreditNote)?;
+/// The refund receipt with this number.
+pub(crate) fn refund_receipt(view: &View<'_>, record: &Record, number: &str) -> Result<Receipt, Refusal> {
+    let found =
+        (1..).zip(&record.refund_receipts).find(|(_, note)| refund_receipt_number(note.number) == number);
+    let (nth, note) = found.ok_or(Refusal::NoSuchRefundReceipt)?;
     let (Some(data), Some(payable)) = (data(record, note), &record.payable) else {
         return Err(Refusal::NoReceipt);
     };
@@ -24,18 +25,18 @@ pub(crate) fn credit_note(view: &View<'_>, record: &Record, number: &str) -> Res
 }
 
 /// `None` if the payment has no receipt.
-pub(crate) fn data(record: &Record, note: &CreditNoteRow) -> Option<Value> {
+pub(crate) fn data(record: &Record, note: &RefundReceiptRow) -> Option<Value> {
     let (receipt, paid_at, payable) = (record.receipt?, record.succeeded_at?, record.payable.as_ref()?);
     let refund = record.refunds.iter().find(|refund| refund.id == note.refund);
     let paid_out = refund.and_then(|refund| refund.settled_with);
     let method = paid_out.map(|method| method.label().to_owned()).or_else(|| record.method_name());
     let currency = payable.amount.currency.code();
     Some(json!({
-        "number": credit_note_number(note.number),
+        "number": refund_receipt_number(note.number),
         "language": guest_texts::locale(&payable.guest_language).tag(),
         "invoice": invoice_address(record, payable),
         "receipt": {"number": receipt_number(receipt), "issued_at": instant(paid_at)},
-        "reverses": note.reverses.map(credit_note_number).unwrap_or_default(),
+        "reverses": note.reverses.map(refund_receipt_number).unwrap_or_default(),
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "of_other_guest": record.is_of_other_guest(),
