@@ -66,11 +66,12 @@ async fn a_stale_sign_in_gets_no_document_and_few_contacts_from_any_page_file_or
     }
     assert!(shown > 30, "only {shown} pages were shown");
 
+    let stay = format!("{}_1", reservation.replace("rsv_", "sty_"));
     let ids: [(&str, &str); 4] = [
         ("{hotel_id}", &hotel),
         ("{reservation_id}", &reservation),
         ("{guest_id}", &guest),
-        ("{stay_id}", "1"),
+        ("{stay_id}", &stay),
     ];
     let parameters: [(&str, &str); 4] =
         [("from", &arrival), ("to", &arrival), ("date", &arrival), ("limit", "100")];
@@ -82,16 +83,21 @@ async fn a_stale_sign_in_gets_no_document_and_few_contacts_from_any_page_file_or
         }
         let own = parameters.iter().filter(|(name, _)| operation.parameter(name).is_some());
         let query: Vec<_> = own.map(|(name, value)| format!("{name}={value}")).collect();
-        for accept in ["*/*", "text/csv"] {
-            let answer = inn.app.get(&format!("{path}?{}", query.join("&"))).header("accept", accept).await;
-            if answer.status == 403 && answer.text().contains("/problems/stale-sign-in") {
-                refused.insert(operation.name);
-            }
-            seen.add(&answer);
+        let answer = inn.app.get(&format!("{path}?{}", query.join("&"))).await;
+        if answer.status == 403 && answer.text().contains("/problems/stale-sign-in") {
+            refused.insert(operation.name);
         }
+        seen.add(&answer);
     }
-    for name in ["listGuests", "listRegister", "listHotelReservations", "getEmergencyList", "getBooksArchive"]
-    {
+    for name in [
+        "listGuests",
+        "listRegister",
+        "getRegisterCsv",
+        "listHotelReservations",
+        "getHotelReservationsCsv",
+        "getEmergencyList",
+        "getBooksArchive",
+    ] {
         assert!(refused.contains(name), "{name} is not among {refused:?}");
     }
     assert!(seen.0.iter().all(|(_, values)| !values.is_empty()), "the markers of one guest are shown");

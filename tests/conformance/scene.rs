@@ -195,6 +195,11 @@ impl<S: Stage> Scene<S> {
         if name == "invite_code" {
             return Ok(Some(self.invite_code()));
         }
+        // The first stay of the newest reservation.
+        if name == "sty" {
+            let reservation = Box::pin(self.value("rsv")).await?;
+            return Ok(reservation.map(|id| format!("{}_1", id.replace("rsv_", "sty_"))));
+        }
         for step in
             ARRANGEMENTS.made_by.get(name).filter(|_| !self.values.contains_key(name)).into_iter().flatten()
         {

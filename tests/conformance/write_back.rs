@@ -58,8 +58,7 @@ impl State {
             async |path: &str, body: Value| text(&admin.post(path, &body).await.expect(201).json()["id"]);
 
         let offer = admin.offer(&hotel, &Stay::from_day(30, 2), "Flexible").await;
-        let booking =
-            json!({"offer": offer, "guest": {"name": "Ann"}, "requests": "A cot", "payment": "at_hotel"});
+        let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "requests": "A cot", "payment_mode": "at_hotel"});
         let reservation = create(&format!("{base}/reservations"), booking).await;
         let image = std::fs::read(test_support::workspace().join("docs/images/change.png")).unwrap();
         let photo = json!({"image": data_encoding::BASE64.encode(&image), "alt_text": "Terrace"});
@@ -69,7 +68,7 @@ impl State {
         let (plan, check_in, check_out) =
             (&room_type["rate_plans"][0]["id"], nights.check_in, nights.check_out);
         let rooms = json!([{"rate_plan_id": plan, "check_in": check_in, "check_out": check_out, "count": 2}]);
-        let block = json!({"name": "Choir", "status": "definite", "cut_off": check_in, "rooms": rooms});
+        let block = json!({"name": "Choir", "status": "definite", "cut_off": check_in, "allotments": rooms});
         let company = json!({"name": "Wisła", "address": "Rynek 2", "city": "Kraków", "country": "PL"});
         let ids = BTreeMap::from([
             ("{block_id}", create(&format!("{base}/blocks"), block).await),
@@ -192,4 +191,8 @@ async fn a_file_is_added_once_for_each_place() {
         assert_eq!(state.admin.post(&path, &photo).await.expect(201).json()["room_type_id"], *room);
     }
     assert_eq!(state.admin.get(&path).await.expect(200).json()["items"].as_array().unwrap().len(), 2);
+    let refused = state.admin.post(&path, &json!({"image": "?", "logo": true, "room_type_id": room})).await;
+    for pointer in ["/image", "/room_type_id"] {
+        refused.complains_of(400, "invalid-request", pointer);
+    }
 }

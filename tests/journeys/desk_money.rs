@@ -46,7 +46,7 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
     }
     send("payment-link", &[("amount", "30%")]).await;
     send("folio/post/discount", &[("amount", "10%"), ("once", "first")]).await;
-    assert!(inn.partner.reservation(&booked).await["payment"]["request"].is_null());
+    assert!(inn.partner.reservation(&booked).await["payment"]["open_request"].is_null());
     assert!(balance().await == 30_000);
     assert!(page(&format!("{booking}/invoice")).await.contains(r#"aria-describedby="f-days-note" value="""#));
 
@@ -59,14 +59,14 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
 
     // Only staff reads what another guest has consumed, and which record the booker has.
     let staff = server.admin().await;
-    let line = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": "2", "payer": {"kind": "guest", "stay_id": "2"}});
+    let line = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": test_support::stay_id(&booked, 2), "payer": {"kind": "guest", "stay_id": test_support::stay_id(&booked, 2)}});
     let line = staff.post(&path(&booked, "folio/lines"), &line).await.expect(201).json();
     for (caller, is_staff) in [(&staff, true), (&inn.partner, false)] {
         assert_eq!(caller.get(&path(&booked, "folio")).await.text().contains("Minibar"), is_staff);
         assert_eq!(caller.reservation(&booked).await["guest_id"].is_string(), is_staff);
     }
     staff
-        .post(&path(&booked, &format!("folio/lines/{}/reverse", line["number"])), &json!({}))
+        .post(&path(&booked, &format!("folio/lines/{}/reverse", line["line_number"])), &json!({}))
         .await
         .expect(200);
     inn.advance(34, 9).await;

@@ -91,9 +91,7 @@ async fn a_saved_card_is_charged_up_to_the_manager_s_limit_and_the_charge_is_log
     inn.staff.post(&path(&booked, "check-in"), &json!({})).await.expect(200);
     let line = json!({"description": "Minibar", "amount": 5_000_000, "tax_percent": 0});
     inn.staff.post(&path(&booked, "folio/lines"), &line).await.expect(201);
-    let charge = |amount: i64| {
-        inn.staff.post(&path(&booked, "charge"), &json!({"amount": {"amount": amount, "currency": "PLN"}}))
-    };
+    let charge = |amount: i64| inn.staff.post(&path(&booked, "charge"), &json!({"amount": amount}));
     assert_eq!(charge(5_000_000).await.problem(409, "not-payable")["chargeable"]["amount"], 20_000);
 
     let (mut cookie, settings) = (sign_in(server).await, format!("/desk/{}/hotel/front-desk", inn.id));
@@ -101,7 +99,7 @@ async fn a_saved_card_is_charged_up_to_the_manager_s_limit_and_the_charge_is_log
         ("check_in_time", "15:00"),
         ("check_out_time", "11:00"),
         ("day_end_time", "05:00"),
-        ("card_incidentals_max", "40.50"),
+        ("card_incidentals_max_amount", "40.50"),
     ];
     submit(server, &mut cookie, [&settings; 2].map(String::as_str), &details).await;
     let booking = format!("/desk/{}/bookings/{}", inn.id, text(&booked["id"]));
@@ -120,11 +118,11 @@ async fn a_saved_card_is_charged_up_to_the_manager_s_limit_and_the_charge_is_log
     let refused = inn.staff.post(&path(&booked, "charge"), &json!({})).await;
     assert!(!refused.text().contains("nothing to pay"), "{}", refused.text());
     let linked = inn.staff.post(&path(&booked, "payment-link"), &json!({})).await.expect(200).json();
-    assert_eq!(linked["payment"]["request"]["amount"]["amount"], 5_000_000 + 10_000 - 14_050);
+    assert_eq!(linked["payment"]["open_request"]["amount"], 5_000_000 + 10_000 - 14_050);
 
     server.wait_until_outboxes_empty().await;
     let log = server.admin().await.get("/v1/security-log?kind=card.charged").await.expect(200).json();
     let [entry] = log["items"].as_array().unwrap().as_slice() else { panic!("{log}") };
-    assert_eq!((&entry["reservation_id"], &entry["amount"]["amount"]), (&booked["id"], &json!(14_050)));
+    assert_eq!((&entry["reservation_id"], &entry["amount"]), (&booked["id"], &json!(14_050)));
     inn.close().await;
 }

@@ -58,9 +58,9 @@ impl Desk {
         assert_eq!(self.staff.reservation(&booked).await["payout_due"], zloty(10_800));
 
         let refunds = format!("/v1/payments/{}/refunds", text(&cash["id"]));
-        self.staff.post(&refunds, &json!({"amount": zloty(10_801)})).await.problem(422, "unprocessable");
+        self.staff.post(&refunds, &json!({"amount": 10_801})).await.problem(422, "unprocessable");
         // Two colleagues pay it out at the same time.
-        let payout = json!({"amount": zloty(10_800)});
+        let payout = json!({"amount": 10_800});
         let (one, other) =
             tokio::join!(self.staff.post(&refunds, &payout), self.staff.post(&refunds, &payout));
         let (paid, refused) = if one.status == 201 { (one, other) } else { (other, one) };
@@ -84,7 +84,7 @@ impl Desk {
 
         let reinstated = self.staff.post(&path(&booked, "reinstate"), &json!({})).await.expect(200).json();
         assert_eq!((text(&reinstated["status"]), self.balance(&booked).await), ("confirmed", 200));
-        let bank_fee = json!({"amount": zloty(200), "kind": "bank_fee"});
+        let bank_fee = json!({"amount": 200, "kind": "bank_fee"});
         self.staff.post(&path(&booked, "write-offs"), &bank_fee).await.expect(201);
         assert_eq!(
             self.sums(&booked).await,
@@ -105,18 +105,19 @@ impl Desk {
         let company = self.staff.post(&companies, &new).await.expect(201).json();
         let booked = self.book().await;
         self.staff.put(&path(&booked, "company"), &json!({"company_id": company["id"]})).await.expect(200);
-        self.staff.post(&path(&booked, "cancel"), &json!({"penalty": zloty(10_800)})).await.expect(200);
+        self.staff.post(&path(&booked, "cancel"), &json!({"fee": zloty(10_800)})).await.expect(200);
         let half =
-            self.staff.post(&path(&booked, "folio/lines"), &json!({"discount": 5_400})).await.expect(201);
+            self.staff.post(&path(&booked, "folio/discounts"), &json!({"amount": 5_400})).await.expect(201);
         assert_eq!((text(&half.json()["payer"]["kind"]), self.balance(&booked).await), ("company", 0));
 
         let own = |rest: &str| format!("{companies}/{}/{rest}", text(&company["id"]));
         let invoice = self.staff.post(&own("invoices"), &json!({"until": day(60)})).await.expect(201).json();
         assert_eq!((amount(&invoice["total"]), amount(&invoice["vat"][0])), (5_400, 400));
-        self.staff.post(&own("payments"), &json!({"amount": zloty(5_186)})).await.expect(201);
+        self.staff.post(&own("payments"), &json!({"amount": 5_186})).await.expect(201);
         let open_items =
             async || self.staff.get(&own("account")).await.expect(200).json()["open_items"].take();
-        let rest = json!({"entry_number": open_items().await[0]["number"], "amount": zloty(214), "kind": "bank_fee"});
+        let rest =
+            json!({"entry_number": open_items().await[0]["entry_number"], "amount": 214, "kind": "bank_fee"});
         self.staff.post(&own("write-offs"), &rest).await.expect(201);
         assert_eq!(open_items().await, json!([]));
     }
@@ -124,7 +125,7 @@ impl Desk {
     /// Two nights, which are paid at the hotel.
     async fn book(&self) -> Value {
         let offer = self.staff.offer(&self.hotel, &Stay::from_day(30, 2), "Flexible").await;
-        let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment": "at_hotel"});
+        let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment_mode": "at_hotel"});
         self.staff.post(&format!("/v1/hotels/{}/reservations", self.hotel), &booking).await.expect(201).json()
     }
 

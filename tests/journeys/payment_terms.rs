@@ -16,7 +16,7 @@ pub struct Inn {
 
 impl Inn {
     pub async fn open() -> Self {
-        let terms = json!({"free_until_hours": 48, "penalty_nights": 1, "steps": [{"hours_before": 6, "penalty_percent": 100}]});
+        let terms = json!({"free_until_hours": 48, "fee_nights": 1, "steps": [{"hours_before": 6, "fee_percent": 100}]});
         let plan = |name: &str, amount: i64, payment: &Value| json!({"name": name, "amount": amount, "cancellation": terms, "payment": payment});
         let deposit = json!({"due": "deposit", "percent": 30, "charge_days_before": 7});
         let mut inn = hotel("inn", "Inn", 0);
@@ -80,14 +80,11 @@ async fn a_deposit_is_paid_now_and_the_rest_is_charged_when_it_is_due() {
     let offer = inn.partner.offers(&inn.id, &Stay::from_day(30, 3)).await.remove(0);
     let (payment, fees) = (&offer["payment"], &offer["cancellation"]);
     assert_eq!(
-        json!([payment["due"], payment["now"]["amount"], payment["later"][0]["amount"]["amount"]]),
+        json!([payment["due"], payment["due_now"]["amount"], payment["later"][0]["amount"]]),
         json!(["deposit", 9_000, 21_000])
     );
     assert!(text(&payment["later"][0]["at"]).starts_with(&day(23)), "{payment}");
-    assert_eq!(
-        json!([fees["penalty"]["amount"], fees["steps"][0]["penalty"]["amount"]]),
-        json!([10_000, 30_000])
-    );
+    assert_eq!(json!([fees["fee"]["amount"], fees["steps"][0]["fee"]["amount"]]), json!([10_000, 30_000]));
 
     let held = inn.hold("Deposit", "ann@guest.example").await;
     let refused =
@@ -96,12 +93,7 @@ async fn a_deposit_is_paid_now_and_the_rest_is_charged_when_it_is_due() {
     let deposit = inn.partner.settled(inn.partner.pay(&held, "pm_card_visa").await).await;
     let booked = inn.partner.reservation(&held).await;
     assert_eq!(
-        json!([
-            deposit["amount"]["amount"],
-            booked["status"],
-            booked["balance"]["amount"],
-            booked["payment"]["card"]
-        ]),
+        json!([deposit["amount"], booked["status"], booked["balance"]["amount"], booked["payment"]["card"]]),
         json!([9_000, "confirmed", 21_000, "Visa •••• 4242"])
     );
     let receipt =
@@ -172,7 +164,7 @@ async fn a_restored_store_repeats_no_charge_and_charges_no_booking_that_was_canc
         .as_array()
         .unwrap()
         .iter()
-        .filter_map(|payment| payment["amount"]["amount"].as_i64())
+        .filter_map(|payment| payment["amount"].as_i64())
         .collect();
     amounts.sort_unstable();
     assert_eq!(amounts, [9_000, 9_000, 21_000]);
@@ -197,7 +189,7 @@ async fn a_guarantee_saves_the_card_which_pays_the_fee_of_a_late_cancellation_or
     assert_eq!(declined["failure"]["code"], "card_declined");
     let saved = inn.partner.settled(inn.partner.pay(&late, "pm_card_visa").await).await;
     assert_eq!(
-        json!([saved["status"], saved["amount"]["amount"], saved["receipt_number"]]),
+        json!([saved["status"], saved["amount"], saved["receipt_number"]]),
         json!(["succeeded", 0, null])
     );
     assert_eq!(inn.partner.reservation(&late).await["status"], "confirmed");
@@ -230,21 +222,18 @@ async fn a_charge_that_fails_or_needs_approval_becomes_a_link_that_staff_sees() 
     inn.partner.once(&broke, "confirmed").await;
     inn.advance(29, 12).await;
     inn.partner.post(&path(&broke, "cancel"), &json!({})).await.expect(200);
-    inn.once(&away, "/payment/request/reason", json!("authentication_required")).await;
-    inn.once(&broke, "/payment/request/reason", json!("charge_failed")).await;
+    inn.once(&away, "/payment/open_request/reason", json!("authentication_required")).await;
+    inn.once(&broke, "/payment/open_request/reason", json!("charge_failed")).await;
     let mail = inn.server.mail("ann@guest.example", "Payment due").await;
     assert!(mail.link(&format!("{}/b", inn.server.url)).is_some(), "{}", mail.text);
     let list = format!("/v1/hotels/{}/payment-requests", inn.id);
     let listed = async || inn.staff.get(&list).await.expect(200).json()["items"].as_array().unwrap().len();
     assert_eq!(listed().await, 2);
 
-    assert_eq!(
-        inn.pay_and_approve(&away, "pm_card_authenticationRequired").await["amount"]["amount"],
-        21_000
-    );
+    assert_eq!(inn.pay_and_approve(&away, "pm_card_authenticationRequired").await["amount"], 21_000);
     inn.once(&away, "/balance/amount", json!(0)).await;
     inn.staff.post(&path(&broke, "charge"), &json!({})).await.expect(200);
-    inn.once(&broke, "/payment/request/reason", json!("charge_failed")).await;
+    inn.once(&broke, "/payment/open_request/reason", json!("charge_failed")).await;
     let waived = inn.staff.post(&path(&broke, "waive-fees"), &json!({})).await.expect(200).json();
     assert_eq!((&waived["balance"]["amount"], listed().await), (&json!(0), 0));
     inn.close().await;
@@ -294,12 +283,12 @@ async fn a_visitor_who_pays_at_the_hotel_proves_an_address_and_cannot_fill_the_h
     inn.partner.post(&path(&of_partner, "confirm"), &json!({})).await.expect(200);
 
     let link = path(&of_partner, "payment-link");
-    let amount = |amount: i64| json!({"amount": {"amount": amount, "currency": "PLN"}});
+    let amount = |amount: i64| json!({"amount": amount});
     inn.staff.post(&link, &amount(199)).await.complains_of(422, "unprocessable", "/amount");
     inn.staff.post(&link, &amount(30_001)).await.complains_of(422, "unprocessable", "/amount");
     inn.staff.post(&link, &amount(5_000)).await.expect(200);
     inn.server.mail("bo@guest.example", "Payment due").await;
-    assert_eq!(inn.partner.pay(&of_partner, "pm_card_visa").await["amount"]["amount"], 5_000);
+    assert_eq!(inn.partner.pay(&of_partner, "pm_card_visa").await["amount"], 5_000);
     inn.close().await;
 }
 
@@ -317,14 +306,14 @@ async fn a_paid_room_is_no_way_around_the_limit_of_unpaid_ones() {
     inn.server.start().await;
     let body = json!({"stays": stays, "guest": {"name": "Ann", "email": "ann@guest.example"}});
     let held = guest.post("/v1/reservations", &body).await.expect(201).json();
-    assert_eq!(held["payment"]["now"], held["total"]);
+    assert_eq!(held["payment"]["due_now"], held["total"]);
 }
 
 /// The same hotel with a rate that is paid at once, for 90.00.
 async fn with_prepaid_rate() -> Inn {
     let inn = Inn::open().await;
     let property = format!("/v1/hotels/{}", inn.id);
-    let prepaid = json!({"name": "Prepaid", "amount": 9_000, "cancellation": {"penalty_percent": 100}});
+    let prepaid = json!({"name": "Prepaid", "amount": 9_000, "cancellation": {"fee_percent": 100}});
     let room = json!({"name": "Twin", "sleeps": 2, "rooms": 2, "rate_plans": [prepaid]});
     inn.staff.post(&format!("{property}/room-types"), &room).await.expect(201);
     inn
@@ -371,7 +360,11 @@ async fn the_fee_of_a_guaranteed_room_is_charged_although_only_a_prepaid_one_is_
     let held = partner.post("/v1/reservations", &body).await.expect(201).json();
     partner.settled(partner.pay(&held, "pm_card_visa").await).await;
     inn.advance(29, 12).await;
-    let left = partner.post(&path(&held, "stays/1/cancel"), &json!({})).await.expect(200).json();
+    let left = partner
+        .post(&path(&held, &format!("stays/{}/cancel", test_support::stay_id(&held, 1))), &json!({}))
+        .await
+        .expect(200)
+        .json();
     assert_eq!(left["fee_if_cancelled_now"]["amount"], 27_000, "cancelling one by one is no cheaper");
     inn.once(&held, "/paid/amount", json!(37_000)).await;
     inn.close().await;

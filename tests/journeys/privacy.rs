@@ -120,22 +120,22 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     let refused = server.operate(&["privacy", "erase", EMAIL]).refused();
     assert!(refused.contains(&format!("has a stay until {}", day(3))), "{refused}");
     advance(&admin, &river, 10).await;
-    let review = json!({"rating": 9, "author": NAME, "text": "The Quaxleys will return."});
+    let review = json!({"score": 9, "author": NAME, "text": "The Quaxleys will return."});
     guest.put(&path(&stay, "/review"), &review).await.expect(204);
     server.wait_until_outboxes_empty().await;
     let export: Value =
         serde_json::from_str(&server.operate(&["privacy", "export", &EMAIL.to_uppercase()]).done()).unwrap();
-    assert_eq!((&export["account"]["name"], &export["reviews"][0]["author"]), (&json!(NAME), &json!(NAME)));
+    assert_eq!((&export["user"]["name"], &export["reviews"][0]["author"]), (&json!(NAME), &json!(NAME)));
     assert_eq!(export["reservations"][0]["requests"], "A cot for Quaxley junior");
     assert_eq!(export["reservations"][1]["stays"][0]["guest_name"], "Quaxley senior");
     assert_eq!(export["former_reservation_ids"], json!([moved["id"]]));
     assert_eq!(export["payments"].as_array().unwrap().len(), 4);
     assert_eq!(export["reservations"][0]["other_texts"], json!(["Flowers for Quaxley", "Quaxley-1"]));
-    assert_eq!(export["guest_records"][0]["notes"], json!(["Quaxley likes the garden"]));
+    assert_eq!(export["guest_records"][0]["note_texts"], json!(["Quaxley likes the garden"]));
     let link = server.mail(EMAIL, "confirmed").await.link(&format!("{}/bookings/", server.url)).unwrap();
     assert!(files_with_traces(&server.data).len() > 3);
-    let new = json!({"email": {"password": PASSWORD, "new": "quaxley@new.example"}});
-    guest.patch("/v1/users/me", &new).await.expect(200);
+    let new = json!({"email": "quaxley@new.example", "password": PASSWORD});
+    guest.put("/v1/users/me/email", &new).await.expect(200);
     server.wait_until_outboxes_empty().await;
 
     let before = admin.reservation(&stay).await;
@@ -178,7 +178,7 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
     let (manager, request) = (server.sign_in(&id, &secret).await, json!({"email": EMAIL}));
     let export = manager.post("/v1/privacy/exports", &request).await.expect(200).json();
     assert!(
-        export.get("account").is_none() && export["reservations"].as_array().unwrap().len() == 1,
+        export.get("user").is_none() && export["reservations"].as_array().unwrap().len() == 1,
         "{export}"
     );
     manager.post("/v1/privacy/erasures", &json!({"email": "nobody"})).await.complains_of(
@@ -189,7 +189,7 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
     admin.post("/v1/privacy/erasures", &request).await.problem(409, "data-still-needed");
 
     let erased = manager.post("/v1/privacy/erasures", &request).await.expect(200).json();
-    assert_eq!((&erased["account"], &erased["reservation_count"]), (&json!(false), &json!(1)));
+    assert_eq!((&erased["account_closed"], &erased["reservation_count"]), (&json!(false), &json!(1)));
     // The invoice is issued in the night after the departure.
     let year: i32 = day(4)[..4].parse().unwrap();
     assert_eq!(erased["kept"][0]["reservation_id"], invoiced["id"]);
@@ -203,10 +203,7 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
     if let Some(receipt) = test_support::pdf_text(&receipt.bytes) {
         assert!(receipt.contains(NAME) && receipt.contains("Am Markt 1"), "{receipt}");
     }
-    assert_eq!(
-        admin.post("/v1/privacy/exports", &request).await.expect(200).json()["account"]["email"],
-        EMAIL
-    );
+    assert_eq!(admin.post("/v1/privacy/exports", &request).await.expect(200).json()["user"]["email"], EMAIL);
 }
 
 #[tokio::test]
@@ -267,7 +264,7 @@ async fn after_retention(clock: &WallClock) -> TestServer {
     let admin = server.admin().await;
     eventually("the periods to be applied", || async {
         let export = admin.post("/v1/privacy/exports", &json!({"email": EMAIL})).await.expect(200).json();
-        (export.get("account").is_none()
+        (export.get("user").is_none()
             && export["reservations"] == json!([])
             && export["payments"] == json!([]))
         .then_some(())
@@ -302,7 +299,8 @@ async fn a_guest_to_whom_the_hotel_owes_cash_is_not_erased() {
     let server = TestServer::open().await;
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
     let offer = admin.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
-    let booking = json!({"offer": offer, "guest": {"name": NAME, "email": EMAIL}, "payment": "at_hotel"});
+    let booking =
+        json!({"offer": offer, "guest": {"name": NAME, "email": EMAIL}, "payment_mode": "at_hotel"});
     let booked = admin.post(&format!("/v1/hotels/{river}/reservations"), &booking).await.expect(201).json();
     assert_eq!(admin.settled(admin.pay(&booked, "cash").await).await["status"], "succeeded");
     admin.post(&path(&booked, "/cancel"), &json!({})).await.expect(200);

@@ -20,7 +20,10 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     let (found, offer) = (&found["items"][0], partner.offers(&inn.id, &stay).await.pop().unwrap());
     assert_eq!(json!([found["total"]["amount"], offer["total"]["amount"]]), json!([32_000, 32_000]));
     assert_eq!(
-        json!([found["offer"]["room_type_name"], found["offer"]["other_rooms"][0]["room_type_name"]]),
+        json!([
+            found["cheapest_offer"]["room_type_name"],
+            found["cheapest_offer"]["other_rooms"][0]["room_type_name"]
+        ]),
         json!(["Double", "Single"])
     );
     assert_eq!(column(&offer["parts"], "guests"), json!([2, 1]));
@@ -29,14 +32,24 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     partner.pay(&held, "pm_card_visa").await;
     let booked = partner.once(&held, "confirmed").await;
     assert_eq!(column(&booked["stays"], "room_type_name"), json!(["Double", "Single"]));
-    let names = json!({"stays": [{"id": "2", "guest_name": "Bo"}]});
+    let names = json!({"stays": [{"id": test_support::stay_id(&held, 2), "guest_name": "Bo"}]});
     let named =
         partner.patch(&format!("/v1/reservations/{}", text(&held["id"])), &names).await.expect(200).json();
     assert_eq!(column(&named["stays"], "guest_name"), json!([null, "Bo"]));
+    let own = format!("/v1/reservations/{}", text(&held["id"]));
+    let unnamed = json!({"stays": [{"id": named["stays"][1]["id"]}]});
+    let kept = partner.patch(&own, &unnamed).await.expect(200).json();
+    assert_eq!(kept["stays"], named["stays"], "an absent member clears nothing");
+    let bare = json!({"stays": [{"id": "2", "guest_name": "Al"}]});
+    partner.patch(&own, &bare).await.complains_of(400, "invalid-request", "/stays/0/id");
 
     let longer = Stay { guests: 1, ..Stay::from_day(30, 3) }.query();
-    let query =
-        format!("/v1/hotels/{}/offers?{longer}&reservation_id={}&stay_id=2", inn.id, text(&held["id"]));
+    let query = format!(
+        "/v1/hotels/{}/offers?{longer}&reservation_id={}&stay_id={}",
+        inn.id,
+        text(&held["id"]),
+        test_support::stay_id(&held, 2)
+    );
     let offer = partner.get(&query).await.expect(200).json()["items"].as_array_mut().unwrap().pop().unwrap();
     let changed =
         partner.post(&path(&held, "change"), &json!({"offer": offer["offer"]})).await.expect(200).json();
@@ -47,7 +60,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     assert_eq!(changed["total"]["amount"], 38_000, "{changed}");
     assert_eq!(column(&changed["stays"], "status"), json!(["expected", "expected"]));
 
-    let cancel = path(&held, "stays/1/cancel");
+    let cancel = path(&held, &format!("stays/{}/cancel", test_support::stay_id(&held, 1)));
     let preview = partner.post(&format!("{cancel}?dry_run=true"), &json!({})).await.expect(200).json();
     assert_eq!(
         json!([preview["total"]["amount"], preview["change"]["total"]["amount"]]),
@@ -59,8 +72,14 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
         (json!(["expected", "cancelled"]), &json!(18_000))
     );
     assert_eq!(partner.offers(&inn.id, &stay).await[0]["rooms_left"], 4);
-    partner.post(&path(&held, "stays/2/cancel"), &json!({})).await.problem(422, "unprocessable");
-    partner.post(&path(&held, "stays/9/cancel"), &json!({})).await.problem(404, "not-found");
+    partner
+        .post(&path(&held, &format!("stays/{}/cancel", test_support::stay_id(&held, 2))), &json!({}))
+        .await
+        .problem(422, "unprocessable");
+    partner
+        .post(&path(&held, &format!("stays/{}/cancel", test_support::stay_id(&held, 9))), &json!({}))
+        .await
+        .problem(404, "not-found");
     inn.close().await;
 }
 
@@ -91,7 +110,10 @@ async fn several_offers_are_held_all_or_none() {
     let held = hold(json!([double, single])).await.expect(201).json();
     assert_eq!(column(&held["stays"], "guest_name"), json!([null, "Bo"]));
     // Only the single asks for a deposit.
-    assert_eq!(json!([held["total"]["amount"], held["payment"]["now"]["amount"]]), json!([32_000, 3_600]));
+    assert_eq!(
+        json!([held["total"]["amount"], held["payment"]["due_now"]["amount"]]),
+        json!([32_000, 3_600])
+    );
     let holds = format!("/v1/reservations?hotel_id={}&status=held", inn.id);
     inn.staff.get(&holds).await.complains_of(400, "invalid-request", "/status");
     inn.close().await;

@@ -141,7 +141,7 @@ class Portal:
         request = {
             "offer": site.offer(site.desk, booking, account.stay).offer,
             "guest": {"name": booking.name, "email": booking.email},
-            "payment": "at_hotel",
+            "payment_mode": "at_hotel",
             "agreed_price": euros(account.rooms).model_dump(),
             "portal": {"channel": "booking.com", "external_id": booking.reference, "commission": commission},
         }
@@ -150,7 +150,7 @@ class Portal:
     def _accept(self, site: Installation, reference: str) -> None:
         message = wait_for_message(site, reference, ["not_understood"])
         try:
-            site.clerk.post(f"channel-messages/{message['id']}/resolve", {"action": "accept"})
+            site.clerk.post(f"channel-messages/{message['id']}/accept", {})
         except Failure as error:
             # The repeat of a request whose response was lost finds nothing to answer.
             if ": 409 " not in str(error):
@@ -179,7 +179,7 @@ class Desk:
             offer=site.offer(site.desk, booking, account.stay).offer,
             guest=models.DeskGuest(name=booking.name, email=booking.email),
             reference=booking.reference,
-            payment="at_hotel",
+            payment_mode="at_hotel",
         )
         if booking.agreed_price is not None:
             request.agreed_price = euros(account.rooms)
@@ -195,10 +195,10 @@ class Desk:
             request.payment, request.payment_terms = "deposit", hotel.TRANSFER
             request.deposit_due_on = booking.deposit_due_on
         if booking.name in REGULARS:
-            for guest in site.desk.properties.list_guests(site.id, q=REGULARS[booking.name]):
+            for guest in site.desk.guests.list(site.id, q=REGULARS[booking.name]):
                 # Without the address, only the picked record ties the booking to the guest.
                 request.guest_id, request.guest = guest.id, models.DeskGuest(name=booking.name)
-        return site.desk.properties.book_for_guest(site.id, request).id
+        return site.desk.reservations.book_for_guest(site.id, request).id
 
     def change(self, site: Installation, account: Account, id_: str) -> None:
         offer = site.offer(site.desk, account.booking, account.stay, changes=id_)
@@ -258,7 +258,7 @@ def import_all(site: Installation, accounts: list[Account]) -> None:
     """Uploads the old system's bookings as a spreadsheet."""
     for first in range(0, len(accounts), IMPORT_ROWS_MAX):
         rows = [_import_row(account) for account in accounts[first : first + IMPORT_ROWS_MAX]]
-        result = site.owner.properties.import_reservations(site.id, models.ReservationImport(csv=as_csv(rows)))
+        result = site.owner.reservations.import_all(site.id, models.ReservationImport(csv=as_csv(rows)))
         if not result.imported:
             raise Failure(f"the import is refused: {result.errors[:5]}")
     for reservation in site.desk.reservations.list(hotel_id=site.id, limit=100):

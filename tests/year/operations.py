@@ -25,7 +25,7 @@ def send(site: Installation, entry: Entry) -> None:
     if isinstance(entry.step, steps.Request | steps.Decline):
         send_message(site, after, None)
         return
-    id_, payment = site.ids[booking.reference], euros(after.paid - before.paid)
+    id_, payment = site.ids[booking.reference], after.paid - before.paid
     match entry.step:
         case steps.LateMessage():
             send_message(site, after, id_)
@@ -64,9 +64,9 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.MoveToCompany(check) if booking.company:
             line = next(one for one in desk.get_folio(id_).lines if one.reference == _reference(check, after))
             payer = models.Payer(kind="company", company_id=site.company_id(booking.company))
-            desk.move_folio_lines(id_, models.FolioLinesMove(lines=[line.number], payer=payer))
+            desk.move_folio_lines(id_, models.FolioLinesMove(line_numbers=[line.line_number], payer=payer))
         case steps.Tip(amount):
-            desk.create_folio_line(id_, models.FolioLineCreate(extra_id=site.articles["tip"], amount=amount))
+            site.desk.folios.create_extra(id_, models.FolioExtraCreate(extra_id=site.articles["tip"], amount=amount))
         case steps.AnswerPortal() if after.fees != before.fees:
             _correct(site, id_, "fee", after.fees)
         case steps.AnswerPortal() if before.has_portal_question:
@@ -81,7 +81,7 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.CheckOut(waives_fee):
             request = models.ReservationCheckOut()
             if waives_fee and after.departure < before.departure:
-                request.penalty = euros(0)
+                request.fee = euros(0)
             with _repeatable(site, id_, after):
                 desk.check_out(id_, request)
         case steps.Invoice(payment_days) if after.invoices != before.invoices:
@@ -91,7 +91,7 @@ def send(site: Installation, entry: Entry) -> None:
             desk.create_invoice(id_, invoice)
         case steps.Overcharge():
             with _refused(ProblemCode.NOT_PAYABLE, "the saved card was charged more than the guest has agreed to"):
-                desk.charge_saved_card(id_, models.SavedCardCharge(amount=euros(after.balance)))
+                desk.charge_saved_card(id_, models.SavedCardCharge(amount=after.balance))
         case steps.Erase():
             _erase(site, booking)
         case steps.Refund() as refund:
@@ -107,15 +107,15 @@ def send(site: Installation, entry: Entry) -> None:
             payment_id, charge = site.bank.largest_charge(id_)
             site.bank.decide(charge, is_won)
             _wait_for_dispute(site, payment_id, "won" if is_won else "lost")
-        case steps.Pay("saved_card") if payment.amount:
+        case steps.Pay("saved_card") if payment:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
-        case steps.Pay(method) if payment.amount:
+        case steps.Pay(method) if payment:
             site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
-        case steps.RedeemVoucher() if payment.amount:
+        case steps.RedeemVoucher() if payment:
             site.desk.payments.create(
                 models.PaymentCreate(reservation_id=id_, payment_method="voucher", amount=payment)
             )
-        case steps.PayAgain() if payment.amount:
+        case steps.PayAgain() if payment:
             transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
             site.desk.payments.create(transfer)
         case steps.Void(right_method) if before.desk_payments[-1][1]:
@@ -123,11 +123,11 @@ def send(site: Installation, entry: Entry) -> None:
             site.desk.payments.void_payment(last_payment(site, id_), models.PaymentVoid.model_validate(void))
         case steps.PayBack() if after.paid_back != before.paid_back:
             _correct(site, id_, "paid_back_by_transfer", after.paid_back)
-        case steps.PayBack() if payment.amount:
-            pay_back = models.RefundCreate(amount=euros(-payment.amount), reason="Paid too much")
-            site.desk.payments.create_refund(last_payment(site, id_), pay_back)
+        case steps.PayBack() if payment:
+            pay_back = models.RefundCreate(amount=-payment, reason="Paid too much")
+            site.desk.refunds.create(last_payment(site, id_), pay_back)
         case steps.WriteOff(kind) if after.written_off != before.written_off:
-            write_off = {"amount": euros(after.written_off - before.written_off), "kind": kind}
+            write_off = {"amount": after.written_off - before.written_off, "kind": kind}
             desk.create_write_off(id_, models.WriteOffCreate.model_validate(write_off))
 
 
@@ -136,7 +136,7 @@ def _correct(site: Installation, id_: str, kind: str, amount: int) -> None:
 
 
 def last_payment(site: Installation, id_: str) -> str:
-    lines = site.desk.reservations.get_folio(id_).lines
+    lines = site.desk.folios.get(id_).lines
     return next(str(line.payment_id) for line in reversed(lines) if line.kind == "payment")
 
 
@@ -171,13 +171,13 @@ def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: 
         if not door:
             raise Failure("the guest is checked in without a room")
         # The room may also have a guest who should have left.
-        listed = site.till.properties.list_stays(site.id, room_number=door)
+        listed = site.till.stays.list(site.id, room_number=door)
         found = [(one.reservation_id, one.id, one.guest_name) for one in listed]
         if (id_, stay.id, room.booking.name) not in found:
             raise Failure(f"in room {door}, the till finds {found}")
         line.stay_id = stay.id
     for _ in range(2):
-        site.till.reservations.create_folio_line(id_, line)
+        site.till.folios.create_line(id_, line)
 
 
 def _reference(check: steps.Post, account: Account) -> str:
@@ -187,7 +187,7 @@ def _reference(check: steps.Post, account: Account) -> str:
 
 def _erase(site: Installation, booking: steps.Booking) -> None:
     """The answer counts nothing if the request had to be repeated, so the night's comparison checks the result."""
-    found = list(site.desk.properties.list_guests(site.id, q=booking.email))
+    found = list(site.desk.guests.list(site.id, q=booking.email))
     if [guest.name for guest in found] != [booking.name]:
         raise Failure(f"before the erasure, the search for {booking.email} finds {found}")
     site.erased[booking.reference] = found[0].id
@@ -203,16 +203,17 @@ def _refund(site: Installation, id_: str, refund: steps.Refund) -> None:
         choice = {"payment_id": payment_id, "beyond_credit": "discount", "reason": "The noise"}
         desk.explain_refund(id_, models.RefundExplain.model_validate(choice))
     else:
-        request = {"amount": euros(refund.amount), "reason": "The noise", "lines": [first_night(site, id_)]}
-        site.desk.payments.create_refund(payment_id, models.RefundCreate.model_validate(request))
+        request = {"amount": refund.amount, "reason": "The noise", "line_numbers": [first_night(site, id_)]}
+        site.desk.refunds.create(payment_id, models.RefundCreate.model_validate(request))
 
 
 def first_night(site: Installation, id_: str) -> int:
     """The number of its line."""
-    lines = site.desk.reservations.get_folio(id_).lines
-    reversed_ = {line.reverses for line in lines}
-    nights = (one for one in lines if one.kind == "room_night" and not one.reverses and one.number not in reversed_)
-    return min(nights, key=lambda line: line.date).number
+    lines = site.desk.folios.get(id_).lines
+    reversed_ = {line.reverses_line_number for line in lines}
+    standing = (one for one in lines if not one.reverses_line_number and one.line_number not in reversed_)
+    nights = (one for one in standing if one.kind == "room_night")
+    return min(nights, key=lambda line: line.date).line_number
 
 
 def _wait_for_dispute(site: Installation, payment_id: str, status: str) -> None:
@@ -224,10 +225,10 @@ def _wait_for_dispute(site: Installation, payment_id: str, status: str) -> None:
     wait_for(f"a dispute with the status {status}", lambda: statuses() == [status])
 
 
-def _charge(site: Installation, id_: str, amount: models.Money) -> bool:
+def _charge(site: Installation, id_: str, amount: int) -> bool:
     """After a restore, staff is told to try again when the payments have been compared with the bank."""
     try:
-        site.desk.reservations.charge_saved_card(id_, models.SavedCardCharge(amount=amount))
+        site.desk.payments.charge_saved_card(id_, models.SavedCardCharge(amount=amount))
     except ProblemError as error:
         if "compared with the bank" not in str(error):
             raise
@@ -245,7 +246,7 @@ def wait_for_bank(site: Installation, entry: Entry, patience: float) -> None:
     ):
         for _ in attempts(patience):
             found = site.desk.reservations.get(site.ids[after.booking.reference])
-            state = (found.status, found.balance.amount, found.payment.request is not None)
+            state = (found.status, found.balance.amount, found.payment.open_request is not None)
             if state == (after.status, after.balance, after.is_payment_requested):
                 return
 

@@ -66,6 +66,7 @@ async fn offers_for_a_change_keep_the_rooms_and_guests_that_are_not_named() {
     let guest = json!({"name": "Ada Lovelace", "email": "ada@guest.example"});
     let held = api.post(&partner, "/v1/reservations", json!({"offer": offer, "guest": guest})).await.json;
     let id = held["id"].as_str().unwrap();
+    let second = format!("stay_id={}", held["stays"][1]["id"].as_str().unwrap());
     // Each change begins with the result of the one before.
     for (from, named, rooms, guests, children) in [
         (11, "", 3, 6, json!([4])),
@@ -73,7 +74,7 @@ async fn offers_for_a_change_keep_the_rooms_and_guests_that_are_not_named() {
         (13, "guests=5", 2, 5, json!([4])),
         (14, "children=4,9", 2, 6, json!([4, 9])),
         (15, "children=", 2, 4, json!([])),
-        (14, "stay_id=2", 2, 4, json!([])),
+        (14, second.as_str(), 2, 4, json!([])),
     ] {
         let offer = first_offer(from, &format!("reservation_id={id}&{named}")).await;
         let changed =
@@ -141,8 +142,7 @@ fn a_later_arrival_stays_within_the_advance_purchase_window() {
 
 #[test]
 fn an_earlier_night_costs_its_price_and_does_not_lower_a_fee_in_nights() {
-    let (bench, booked) =
-        booked_at(&json!({"cancellation": {"penalty_nights": 1}}), Some(DAY), nights(DAY, 1));
+    let (bench, booked) = booked_at(&json!({"cancellation": {"fee_nights": 1}}), Some(DAY), nights(DAY, 1));
     let longer = move_to(&bench, &booked, nights("2026-12-23", 2));
     assert_eq!((longer.penalty, charges(&bench, &booked)), (0, 40_000));
     assert_eq!(read(&bench, &user("ann"), booked.id).unwrap().penalty_at(bench.now()), 30_000);
@@ -151,15 +151,14 @@ fn an_earlier_night_costs_its_price_and_does_not_lower_a_fee_in_nights() {
 
 #[test]
 fn a_cheap_night_that_is_left_covers_a_part_of_a_fee_in_nights() {
-    let (bench, booked) =
-        booked_at(&json!({"cancellation": {"penalty_nights": 1}}), Some(DAY), nights(DAY, 2));
+    let (bench, booked) = booked_at(&json!({"cancellation": {"fee_nights": 1}}), Some(DAY), nights(DAY, 2));
     assert_eq!(move_to(&bench, &booked, nights("2026-12-25", 1)).penalty, 20_000);
     assert_eq!(cancel(&bench, &user("ann"), booked.id).unwrap().totals().charges, 30_000);
 }
 
 #[test]
 fn fixed_dates_that_move_by_adding_and_dropping_nights_cost_the_fee_in_nights_once() {
-    let (bench, booked) = booked_at(&json!({"cancellation": {"penalty_nights": 1}}), None, nights(DAY, 2));
+    let (bench, booked) = booked_at(&json!({"cancellation": {"fee_nights": 1}}), None, nights(DAY, 2));
     for (from, length, fee) in [
         (DAY, 32, 0),
         ("2026-12-25", 31, 0),
@@ -227,12 +226,12 @@ fn the_price_of_a_change_is_valid_until_its_offer_expires() {
 #[test]
 fn a_week_that_is_cut_costs_at_least_the_price_of_the_shorter_stay() {
     for (cancellation, length, cost) in [
-        (json!({"free_until_hours": 24, "penalty_percent": 100}), 2, 20_000),
-        (json!({"penalty_nights": 1}), 2, 20_000),
-        (json!({"penalty_percent": 10}), 2, 20_000),
-        (json!({"penalty_percent": 50}), 2, 14_000 + 17_500),
-        (json!({"penalty_percent": 100}), 2, 49_000),
-        (json!({"penalty_percent": 100}), 6, 60_000),
+        (json!({"free_until_hours": 24, "fee_percent": 100}), 2, 20_000),
+        (json!({"fee_nights": 1}), 2, 20_000),
+        (json!({"fee_percent": 10}), 2, 20_000),
+        (json!({"fee_percent": 50}), 2, 14_000 + 17_500),
+        (json!({"fee_percent": 100}), 2, 49_000),
+        (json!({"fee_percent": 100}), 6, 60_000),
     ] {
         let (bench, booked) = booked_at(&weekly(&cancellation), None, nights(DAY, 7));
         move_to(&bench, &booked, nights(DAY, length));
@@ -242,7 +241,7 @@ fn a_week_that_is_cut_costs_at_least_the_price_of_the_shorter_stay() {
 
 #[test]
 fn staff_who_cut_a_week_take_its_discount_away_until_the_guest_has_arrived() {
-    let (bench, booked) = booked_at(&weekly(&json!({"penalty_nights": 1})), None, nights(DAY, 7));
+    let (bench, booked) = booked_at(&weekly(&json!({"fee_nights": 1})), None, nights(DAY, 7));
     let desk = staff(hotel().id);
     let total = || offer(&bench, &desk, &booked, nights(DAY, 2), 1, 0).unwrap().total;
     assert_eq!(total(), 20_000);
@@ -253,7 +252,7 @@ fn staff_who_cut_a_week_take_its_discount_away_until_the_guest_has_arrived() {
 
 #[test]
 fn nights_that_are_given_up_and_added_again_earn_no_discount() {
-    let (bench, booked) = booked_at(&weekly(&json!({"penalty_nights": 1})), None, nights(DAY, 6));
+    let (bench, booked) = booked_at(&weekly(&json!({"fee_nights": 1})), None, nights(DAY, 6));
     let week =
         quotes(&bench, &user("ann"), GetOffers::new(hotel().id, nights(DAY, 7), 1, 1)).unwrap().remove(0);
     let refused = change_to(&bench, &user("ann"), &booked, week, None);

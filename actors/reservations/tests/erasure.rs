@@ -184,7 +184,9 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
 
     let erased = Err(Refusal::GuestErased);
     assert_eq!(
-        bench.call(&clerk, AddNote { reservation, text: "Ann has left her coat".into(), expect: None }),
+        bench
+            .call(&clerk, AddNote { reservation, text: "Ann has left her coat".into(), expect: None })
+            .map(drop),
         erased
     );
     let update = UpdateReservation { guest: Some(guest()), ..UpdateReservation::new(reservation) };

@@ -14,7 +14,7 @@ fn hotel() -> HotelId {
 /// A hotel of two doubles and one family room.
 pub async fn opened() -> TestApi {
     let api = test_api(false);
-    let plans = json!([{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "penalty_percent": 40}}]);
+    let plans = json!([{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "fee_percent": 40}}]);
     let line = json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
         "latitude": 48.1, "longitude": 11.6, "time_zone": "UTC", "stars": 4, "description": "By the river.",
         "amenities": ["wifi"], "currency": "EUR", "taxes": [], "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
@@ -114,7 +114,7 @@ async fn the_front_desk_undoes_its_last_action() {
     let departed = post("check-out").await;
     assert_eq!(departed.json["departed_on"], json!(today(&api).to_string()), "{}", departed.text);
     assert_eq!(departed.json["check_out"], arrived.json["check_out"]);
-    assert_eq!(departed.json["refund"]["amount"]["amount"], 18_000, "the two nights that are not used");
+    assert_eq!(departed.json["refund"]["amount"], 18_000, "the two nights that are not used");
     assert_eq!(departed.json["timeline"].as_array().unwrap().last().unwrap()["what"], "departed_early");
     // Guests and partners cannot undo it, and neither can staff who saw another version.
     assert_eq!(api.send(&partner, "DELETE", &path("check-out"), None, &[]).await.status, 403);
@@ -240,32 +240,40 @@ async fn a_room_is_added_and_checks_in_alone() {
     let stays = format!("/v1/reservations/{id}/stays");
     let added =
         api.post(&clerk, &stays, json!({"stays": [{"offer": family["offer"], "guest_name": "Byron"}]})).await;
-    assert_eq!((added.status, &added.json["stays"][1]["id"]), (201, &json!("2")), "{}", added.text);
+    let prefix = format!("{}_", id.replace("rsv_", "sty_"));
+    let second = format!("{prefix}2");
+    assert_eq!((added.status, &added.json["stays"][1]["id"]), (201, &json!(second)), "{}", added.text);
     let send = async |method: &str, path: &str| {
-        api.send(&clerk, method, &format!("{stays}/{path}"), None, &[]).await
+        api.send(&clerk, method, &format!("{stays}/{prefix}{path}"), None, &[]).await
     };
     let arrived = send("POST", "2/check-in").await;
     let statuses = [0, 1].map(|nth| arrived.json["stays"][nth]["status"].clone());
     assert_eq!(statuses, [json!("expected"), json!("in_house")], "{}", arrived.text);
-    assert_eq!(arrived.json["timeline"].as_array().unwrap().last().unwrap()["stay_id"], "2");
+    assert_eq!(arrived.json["timeline"].as_array().unwrap().last().unwrap()["stay_id"], second);
 
     let till = Principal { scopes: vec![contracts::scope::FOLIO_WRITE.to_owned()], ..clerk.clone() };
     let found = api.get(&till, &format!("/v1/hotels/{}/stays?status=in_house", hotel())).await;
     assert_eq!(
         found.json["items"],
-        json!([{"id": "2", "reservation_id": id, "status": "in_house", "guest_name": "Byron"}])
+        json!([{"id": second, "reservation_id": id, "status": "in_house", "guest_name": "Byron"}])
     );
 
     assert_eq!(send("POST", "2/check-in").await.json["stay_status"], "in_house");
     assert_eq!([send("POST", "3/check-in").await.status, send("POST", "x/no-show").await.status], [404, 404]);
+    for other in ["2".to_owned(), format!("sty_{}_2", "0".repeat(26))] {
+        let refused = api.send(&clerk, "DELETE", &format!("{stays}/{other}/check-in"), None, &[]).await;
+        assert_eq!(refused.status, 404, "{other}");
+    }
     assert_eq!(send("DELETE", "2/check-in").await.json["status"], "confirmed");
 }
 
 #[tokio::test]
 async fn a_guest_pays_the_minibar() {
     let (api, clerk) = (opened().await, staff(hotel()));
-    let folio = format!("/v1/reservations/{}/folio", paid(&api, 1).await);
-    let (guest, booker) = (json!({"kind": "guest", "stay_id": "1"}), json!({"kind": "booker"}));
+    let id = paid(&api, 1).await;
+    let folio = format!("/v1/reservations/{id}/folio");
+    let stay = json!(domain::StayId::new(id.parse().unwrap(), 1).to_string());
+    let (guest, booker) = (json!({"kind": "guest", "stay_id": stay}), json!({"kind": "booker"}));
     for (others, status) in
         [(&guest, 400), (&json!({"kind": "company"}), 400), (&json!({"kind": "guest"}), 200)]
     {
@@ -273,9 +281,9 @@ async fn a_guest_pays_the_minibar() {
         let set = api.send(&clerk, "PUT", &format!("{folio}/routing"), Some(routing), &[]).await;
         assert_eq!(set.status, status, "{}", set.text);
     }
-    let minibar = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": "1"});
+    let minibar = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": stay});
     let line = api.post(&clerk, &format!("{folio}/lines"), minibar).await.json;
-    assert_eq!((&line["stay_id"], &line["payer"]), (&json!("1"), &guest));
+    assert_eq!((&line["stay_id"], &line["payer"]), (&stay, &guest));
     // Its answer is the folio as staff reads it.
     let routing = json!({"room_charges": booker, "other_charges": {"kind": "guest"}}).to_string();
     let seen = api.send(&clerk, "PUT", &format!("{folio}/routing"), Some(routing), &[]).await;
@@ -284,26 +292,97 @@ async fn a_guest_pays_the_minibar() {
         json!({"payer": guest, "balance": {"amount": 900, "currency": "EUR"}})
     );
     let moved = api
-        .post(&clerk, &format!("{folio}/move-lines"), json!({"lines": [line["number"]], "payer": booker}))
+        .post(
+            &clerk,
+            &format!("{folio}/move-lines"),
+            json!({"line_numbers": [line["line_number"]], "payer": booker}),
+        )
         .await;
     let copy = moved.json["lines"].as_array().unwrap().last().unwrap();
-    assert_eq!((&copy["moved_from"], &copy["payer"]), (&line["number"], &booker));
+    assert_eq!((&copy["moved_from_line_number"], &copy["payer"]), (&line["line_number"], &booker));
 
-    let lines = format!("{folio}/lines");
-    let discount = api.post(&clerk, &lines, json!({"discount": 400, "lines": [copy["number"]]})).await.json;
-    assert_eq!(discount["reduces"], json!([{"number": copy["number"], "amount": -400}]));
+    let discounts = format!("{folio}/discounts");
+    let discount = api
+        .post(&clerk, &discounts, json!({"amount": 400, "line_numbers": [copy["line_number"]]}))
+        .await
+        .json;
+    assert_eq!(discount["reduces"], json!([{"line_number": copy["line_number"], "amount": -400}]));
     for (body, status, pointer) in [
-        (json!({"discount": 1, "description": "Noise"}), 400, "/description"),
-        (json!({"discount": 100_000_000}), 422, "/discount"),
+        (json!({"amount": 1, "description": "Noise"}), 400, "/description"),
+        (json!({"amount": 100_000_000}), 422, "/amount"),
+        (json!({"amount": 1, "payer": {"kind": "guest"}}), 400, "/payer/stay_id"),
+        (
+            json!({"amount": 1, "stay_id": domain::StayId::new(ReservationId(7), 1).to_string()}),
+            422,
+            "/stay_id",
+        ),
     ] {
-        let refused = api.post(&clerk, &lines, body).await;
+        let refused = api.post(&clerk, &discounts, body).await;
         assert_eq!((refused.status, &refused.json["errors"][0]["pointer"]), (status, &json!(pointer)));
     }
     for (waiver, status) in [
         (json!({"exempt_persons": 1}), 400),
-        (json!({"exempt_persons": 1, "reason": "Work", "discount": 1}), 400),
+        (json!({"exempt_persons": 1, "reason": "Work", "amount": 1}), 400),
         (json!({"exempt_persons": 9, "reason": "Work"}), 422),
     ] {
-        assert_eq!(api.post(&clerk, &lines, waiver).await.status, status);
+        assert_eq!(api.post(&clerk, &format!("{folio}/tax-waivers"), waiver).await.status, status);
     }
+}
+
+#[tokio::test]
+async fn bad_contact_details_have_the_same_errors_everywhere() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let id = paid(&api, 1).await;
+    let offer = offers(&api, 0, 1).await.pop().unwrap()["offer"].take();
+    let guest = json!({"name": "Ann", "email": "ann@-guest.example", "phone": "call me"});
+    let booking = json!({"offer": offer, "guest": guest});
+    for (caller, method, path, body, at) in [
+        (&clerk, "POST", format!("/v1/hotels/{}/guests", hotel()), &guest, ""),
+        (&client("partner"), "POST", "/v1/reservations".to_owned(), &booking, "/guest"),
+        (&clerk, "POST", format!("/v1/hotels/{}/reservations", hotel()), &booking, "/guest"),
+        (&clerk, "PATCH", format!("/v1/reservations/{id}"), &json!({"guest": guest}), "/guest"),
+    ] {
+        let refused = api.send(caller, method, &path, Some(body.to_string()), &[]).await;
+        let errors = refused.json["errors"].as_array().unwrap().iter();
+        let errors: Vec<_> = errors.map(|error| json!([error["pointer"], error["code"]])).collect();
+        let expected = [
+            json!([format!("{at}/email"), "not-an-email-address"]),
+            json!([format!("{at}/phone"), "not-a-phone-number"]),
+        ];
+        assert_eq!((refused.status, errors.as_slice()), (400, expected.as_slice()), "{method} {path}");
+    }
+}
+
+#[tokio::test]
+async fn notes_with_the_same_text_have_their_own_ids() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let notes = format!("/v1/reservations/{}/notes", paid(&api, 1).await);
+    let mut added = Vec::new();
+    for (text, id) in [("A kettle", "1"), ("A cot", "2"), ("A kettle", "3")] {
+        let note = api.post(&clerk, &notes, json!({"text": text})).await.json;
+        assert_eq!(note["id"], id);
+        assert_eq!(api.get(&clerk, &format!("{notes}/{id}")).await.json, note);
+        added.push(note);
+    }
+    assert_eq!(api.get(&clerk, &notes).await.json["items"], json!(added));
+    for id in ["0", "4"] {
+        assert_eq!(api.get(&clerk, &format!("{notes}/{id}")).await.status, 404);
+    }
+}
+
+#[tokio::test]
+async fn stays_are_filtered_by_the_date_that_their_status_has() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let stay =
+        api.get(&clerk, &format!("/v1/reservations/{}", paid(&api, 2).await)).await.json["stays"][0].take();
+    let list = async |status: &str, filter: &str| {
+        let date = stay[filter].as_str().unwrap();
+        api.get(&clerk, &format!("/v1/hotels/{}/stays?status={status}&{filter}={date}", hotel())).await
+    };
+    assert_eq!(list("expected", "check_in").await.json["items"][0]["id"], stay["id"]);
+    assert_eq!(list("in_house", "check_out").await.json["items"], json!([]));
+    assert_eq!(
+        [list("expected", "check_out").await.status, list("in_house", "check_in").await.status],
+        [400, 400]
+    );
 }

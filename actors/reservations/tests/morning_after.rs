@@ -140,7 +140,8 @@ async fn a_closed_night_is_entered_late_over_rest() {
     api.services.advance_secs(2 * 86_400);
     let offer = api.get(&manager, &path).await.json["items"][0].clone();
     assert_eq!(offer["room_type_id"], room_type);
-    let body = json!({"offer": offer["offer"], "guest": {"name": "Ada Lovelace"}, "payment": "at_hotel"});
+    let body =
+        json!({"offer": offer["offer"], "guest": {"name": "Ada Lovelace"}, "payment_mode": "at_hotel"});
     let booked = api.post(&manager, &format!("/v1/hotels/{id}/reservations"), body).await;
     assert_eq!((booked.status, &booked.json["status"]), (201, &json!("confirmed")), "{}", booked.text);
     let report =

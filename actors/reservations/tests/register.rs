@@ -311,9 +311,13 @@ async fn rest_names_the_format_of_a_country_and_lists_the_register_as_a_table() 
     let offers = format!("/v1/hotels/{}/offers?check_in={day}&check_out={}", hotel().id, day.plus_days(2));
     let offer = api.get(&admin, &offers).await.json["items"][0]["offer"].clone();
     let base = format!("/v1/hotels/{}", hotel().id);
-    let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment": "at_hotel"});
+    let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment_mode": "at_hotel"});
     let booked = api.post(&admin, &format!("{base}/reservations"), booking).await.json;
-    let path = format!("/v1/reservations/{}/stays/1/registration", booked["id"].as_str().unwrap());
+    let path = format!(
+        "/v1/reservations/{}/stays/{}/registration",
+        booked["id"].as_str().unwrap(),
+        booked["stays"][0]["id"].as_str().unwrap()
+    );
     assert_eq!(api.get(&admin, &path).await.status, 404);
     let form = |nationality: &str| {
         let home = json!({"address": "1 Quay St", "city": "Galway", "country": "IE"});
@@ -330,7 +334,7 @@ async fn rest_names_the_format_of_a_country_and_lists_the_register_as_a_table() 
 
     let register = format!("{base}/register?from={day}&to={day}");
     assert_eq!(api.get(&admin, &register).await.json["items"][0]["people"], form("IE")["people"]);
-    let table = api.send(&admin, "GET", &register, None, &[("accept", "text/csv")]).await.text;
+    let table = api.get(&admin, &register.replace('?', ".csv?")).await.text;
     assert!(
         table.contains(",'=1+1,Aoife,") && table.contains("Sean,1979-01-02,IE,1 Quay St,,Galway"),
         "{table}"

@@ -211,11 +211,12 @@ async fn a_file_is_one_table_in_the_language_of_its_reader() {
     let offers = format!("/v1/hotels/{}/offers?check_in={day}&check_out={}", hotel().id, day.plus_days(1));
     let offer = api.get(&admin, &offers).await.json["items"][0]["offer"].clone();
     let base = format!("/v1/hotels/{}", hotel().id);
-    let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment": "at_hotel"});
+    let booking = json!({"offer": offer, "guest": {"name": "Ann"}, "payment_mode": "at_hotel"});
     api.post(&admin, &format!("{base}/reservations"), booking).await;
     let days = format!("{base}/reports/performance?from={day}&to={day}");
     assert_eq!(api.get(&admin, &days).await.json["items"][0]["closed"], false);
-    let types = format!("{base}/reports/summary?from={day}&to={day}&table=room_types");
+    let days = days.replace('?', ".csv?");
+    let types = format!("{base}/reports/summary.csv?from={day}&to={day}&table=room_types");
     for (path, language, heading, row) in [
         (&days, "*", "date,rooms_available,rooms_sold,room_revenue,", ",9,1,100.00,11.1,100.00,11.11,"),
         (&days, "de", "\u{feff}Datum;Verfügbare Zimmer;", ";9;1;100,00;11,1;100,00;11,11;"),
@@ -223,7 +224,7 @@ async fn a_file_is_one_table_in_the_language_of_its_reader() {
         (&types, "fr", "\u{feff}Type de chambre;CA hébergement;", "Double;100,00;9;1;11,1;100,00;0,00;EUR"),
         (&types, "nl", "\u{feff}Room type;Room revenue;", "Double;100,00;9;1;11,1;100,00;0,00;EUR"),
     ] {
-        let headers = [("accept", "text/csv"), ("accept-language", language)];
+        let headers = [("accept-language", language)];
         let file = api.send(&admin, "GET", path, None, &headers).await.text;
         let lines: Vec<_> = file.lines().collect();
         assert!(lines.len() == 2 && lines[0].starts_with(heading) && lines[1].contains(row), "{file}");

@@ -44,7 +44,7 @@ async fn a_lost_booking_that_the_bank_knows_keeps_its_room_and_is_booked_again_w
     let is_flexible = |offer: &&Value| offer["rate_plan_name"] == "Flexible";
     let offer = &offers["items"].as_array().unwrap().iter().find(is_flexible).unwrap()["offer"];
     let again = json!({
-        "offer": offer, "guest": {"name": "Ann Guest"}, "payment": "at_hotel", "lost_reservation_id": lost["id"],
+        "offer": offer, "guest": {"name": "Ann Guest"}, "payment_mode": "at_hotel", "lost_reservation_id": lost["id"],
     });
     let booked = admin.post(&format!("/v1/hotels/{hotel}/reservations"), &again).await.expect(201).json();
     eventually("the end of the finding", || async {

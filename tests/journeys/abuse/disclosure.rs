@@ -119,7 +119,7 @@ async fn book(admin: &Caller, hotel: &str, number: usize) -> String {
         "name": format!("Ola Nowak{number}"), "email": format!("quaxley{number}@guest.example"),
         "phone": format!("+48 600 100 {number}"),
     });
-    let booking = json!({"offer": offer, "guest": guest, "payment": "at_hotel"});
+    let booking = json!({"offer": offer, "guest": guest, "payment_mode": "at_hotel"});
     let booked = admin.post(&format!("/v1/hotels/{hotel}/reservations"), &booking).await.expect(201).json();
     let id = text(&booked["id"]).to_owned();
     let home = json!({"address": format!("Quaxley Street {number}"), "city": "Gdańsk", "country": "PL"});
@@ -127,7 +127,7 @@ async fn book(admin: &Caller, hotel: &str, number: usize) -> String {
         "given_name": "Ola", "family_name": format!("Nowak{number}"), "born_on": "1980-05-01", "nationality": "PL",
         "home": home, "identity_document": {"kind": "passport", "number": format!("{PASSPORT}{number}")},
     });
-    let form = format!("/v1/reservations/{id}/stays/1/registration");
+    let form = format!("/v1/reservations/{id}/stays/{}_1/registration", id.replace("rsv_", "sty_"));
     admin.put(&form, &json!({"people": [person]})).await.expect(200);
     id
 }
@@ -148,9 +148,8 @@ async fn the_register_the_bookings_and_the_books_need_a_recent_sign_in_and_are_l
     for file in [register.as_str(), &bookings, &books, "/emergency-list.pdf"] {
         assert_asks_to_sign_in(&inn.desk(file).await);
     }
-    for file in ["register", "reservations", "books.zip"] {
+    for file in ["register.csv", "reservations.csv", "books.zip"] {
         let request = inn.app.get(&format!("/v1/hotels/{}/{file}?{period}", inn.hotel));
-        let request = if file == "books.zip" { request } else { request.header("accept", "text/csv") };
         request.await.problem(403, "stale-sign-in");
     }
 
@@ -211,7 +210,8 @@ async fn a_normal_shift_asks_for_no_sign_in() {
     assert!(inn.desk(&returning).await.expect(200).text().contains("value=\"quaxley"));
 
     // A form that is saved with its masked number keeps the number, and a masked address is refused.
-    let form = format!("/v1/reservations/{}/stays/1/registration", inn.reservations[0]);
+    let id = &inn.reservations[0];
+    let form = format!("/v1/reservations/{id}/stays/{}_1/registration", id.replace("rsv_", "sty_"));
     let read = inn.app.get(&form).await.expect(200).json();
     assert_eq!(read["people"][0]["identity_document"]["number"], "***100");
     inn.app.put(&form, &read).await.expect(200);

@@ -12,7 +12,7 @@ fn zloty(amount: i64) -> Value {
 }
 
 fn cash(kind: &str, amount: i64) -> Value {
-    json!({"kind": kind, "amount": zloty(amount), "reason": "Flowers"})
+    json!({"kind": kind, "amount": amount * 100, "reason": "Flowers"})
 }
 
 fn all_scopes() -> String {
@@ -24,7 +24,7 @@ async fn hire(server: &TestServer, hotel: &str, name: &str, role: &str) -> Perso
     let person = register(server, &format!("{}@inn.example", name.to_lowercase())).await;
     verify(server, &person).await;
     person.signed_in(server, "profile").await.patch("/v1/users/me", &json!({"name": name})).await.expect(200);
-    let roles = json!({"email": person.email, "hotels": [hotel], "role": role});
+    let roles = json!({"email": person.email, "administrator": false, "hotel_ids": [hotel], "role": role});
     server.admin().await.put("/v1/users/roles", &roles).await.expect(200);
     person
 }
@@ -33,7 +33,7 @@ async fn hire(server: &TestServer, hotel: &str, name: &str, role: &str) -> Perso
 async fn logged(reader: &Caller, property: &str, kind: &str) -> Vec<i64> {
     let log = reader.get(&format!("{property}/security-log?kind={kind}")).await.expect(200).json();
     let entries = log["items"].as_array().unwrap().iter().rev();
-    entries.map(|entry| entry["amount"]["amount"].as_i64().unwrap() / 100).collect()
+    entries.map(|entry| entry["amount"].as_i64().unwrap() / 100).collect()
 }
 
 #[tokio::test]
@@ -58,12 +58,12 @@ async fn no_cash_leaves_the_drawer_and_no_stay_is_given_away_without_a_recent_si
     let acme = json!({"name": "Acme", "address": "Rynek 1", "city": "Opole", "country": "PL"});
     let acme = admin.post(&format!("{property}/companies"), &acme).await.expect(201).json();
     let account = format!("{property}/companies/{}", text(&acme["id"]));
-    let payment = json!({"amount": zloty(900), "method": "cash"});
+    let payment = json!({"amount": 90_000, "payment_method": "cash"});
     let payment = admin.post(&format!("{account}/payments"), &payment).await.expect(201).json();
     let offer = admin.offer(&id, &Stay::from_day(30, 2), "Flexible").await;
-    let free = json!({"offer": offer, "guest": {"name": "A friend"}, "payment": "at_hotel", "agreed_price": zloty(0)});
+    let free = json!({"offer": offer, "guest": {"name": "A friend"}, "payment_mode": "at_hotel", "agreed_price": zloty(0)});
     let offer = admin.offer(&id, &Stay::from_day(40, 2), "Flexible").await;
-    let unpaid = json!({"offer": offer, "guest": {"name": "A guest"}, "payment": "at_hotel"});
+    let unpaid = json!({"offer": offer, "guest": {"name": "A guest"}, "payment_mode": "at_hotel"});
     let unpaid = stale.post(&format!("{property}/reservations"), &unpaid).await.expect(201).json();
     let portal = format!("/v1/reservations/{}/portal", text(&unpaid["id"]));
     let collected = json!({"channel": "Booking.com", "external_id": "4001", "collected": zloty(50)});
@@ -72,7 +72,10 @@ async fn no_cash_leaves_the_drawer_and_no_stay_is_given_away_without_a_recent_si
     let takes = [
         (entries.clone(), cash("payout", 400)),
         (entries.clone(), cash("cash_out", 50)),
-        (format!("{account}/entries/{}/reverse", payment["number"]), json!({"reason": "Entered twice"})),
+        (
+            format!("{account}/entries/{}/reverse", payment["entry_number"]),
+            json!({"reason": "Entered twice"}),
+        ),
         (entries.clone(), cash("count", 49)),
         (format!("{property}/reservations"), free),
     ];
@@ -80,7 +83,7 @@ async fn no_cash_leaves_the_drawer_and_no_stay_is_given_away_without_a_recent_si
         stale.post(path, body).await.problem(403, "stale-sign-in");
     }
     stale
-        .post(&format!("{entries}/{}/reverse", float["number"]), &json!({}))
+        .post(&format!("{entries}/{}/reverse", float["entry_number"]), &json!({}))
         .await
         .problem(403, "stale-sign-in");
 

@@ -24,7 +24,7 @@ async fn a_stale_sign_in_neither_mails_many_strangers_nor_changes_what_guests_ge
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
     let property = format!("/v1/hotels/{river}");
     let offer = admin.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
-    let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment": "at_hotel"});
+    let booking = json!({"offer": offer, "guest": {"name": "Ola"}, "payment_mode": "at_hotel"});
     let booked = admin.post(&format!("{property}/reservations"), &booking).await.expect(201).json();
     server.stop();
     clock.shift("+11m");

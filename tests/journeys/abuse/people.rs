@@ -32,7 +32,13 @@ async fn register_as(staff: &Caller, hotel: &str, booked: &Value, given: &str, f
         })
     };
     let people = [person(given, family, "ZS4418207"), person("Yolanda", "Quaxley", "Quaxley555")];
-    staff.put(&path(booked, "/stays/1/registration"), &json!({"people": people})).await.expect(200);
+    staff
+        .put(
+            &path(booked, &format!("/stays/{}/registration", test_support::stay_id(booked, 1))),
+            &json!({"people": people}),
+        )
+        .await
+        .expect(200);
 }
 
 async fn assert_no_trace(mut server: TestServer) {
@@ -70,7 +76,11 @@ async fn a_companion_in_the_register_is_found_exported_and_erased() {
     server.wait_until_outboxes_empty().await;
     let erased = server.operate(&["privacy", "erase", id, "--now"]).done();
     assert!(erased.starts_with("Removed: the person from the guest register."), "{erased}");
-    let left = admin.get(&path(&booked, "/stays/1/registration")).await.expect(200).json();
+    let left = admin
+        .get(&path(&booked, &format!("/stays/{}/registration", test_support::stay_id(&booked, 1))))
+        .await
+        .expect(200)
+        .json();
     assert_eq!(
         (left["people"].as_array().unwrap().len(), text(&left["people"][0]["given_name"])),
         (1, "Ann")
@@ -144,7 +154,9 @@ async fn a_partner_reads_neither_the_register_nor_details_that_were_added_later(
     let river = server.hotel_id("river").await;
     let (booked, _) = book(&partner, &river, 2, guest("Ann Nowak")).await;
     register(&admin, &river, &booked).await;
-    let read = partner.get(&path(&booked, "/stays/1/registration")).await;
+    let read = partner
+        .get(&path(&booked, &format!("/stays/{}/registration", test_support::stay_id(&booked, 1))))
+        .await;
     assert_eq!(read.status, 404, "the partner reads the register: {}", read.text());
 
     let added = json!({"guest": {"phone": "+353 91 555 0199"}, "requests": "Allergic to nuts"});

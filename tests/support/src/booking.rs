@@ -93,3 +93,8 @@ impl Caller {
         .await
     }
 }
+
+/// The id of the stay with this number in a reservation.
+pub fn stay_id(reservation: &Value, number: u16) -> String {
+    format!("{}_{number}", reservation["id"].as_str().unwrap().replacen("rsv_", "sty_", 1))
+}

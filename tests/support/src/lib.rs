@@ -30,7 +30,7 @@ mod stripe_server;
 mod webhook_receiver;
 
 pub use acme_server::AcmeServer;
-pub use booking::{Stay, day};
+pub use booking::{Stay, day, stay_id};
 pub use caller::{Caller, RequestBuilder};
 pub use cluster::{Cluster, DEFAULT_SHARDS, NodePlan, TestClusterPlan};
 pub use disk::{ReadOnly, SmallDisk};

@@ -10,7 +10,7 @@ use crate::guests::edit::{check_note, check_note_count};
 use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
 
-pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> Result<(), Refusal> {
+pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> Result<u32, Refusal> {
     let AddNote { reservation: id, text, expect } = request;
     let mut reservation = find_visible(turn, id)?;
     let hotel = reservation.hotel;
@@ -20,14 +20,15 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
     check_note(&text)?;
     let by = turn.caller().effective_subject().to_owned();
     let notes = &mut reservation.correspondence.notes;
+    let count = notes.len() as u32;
     // A retry, because the first reply was lost.
     if notes.last().is_some_and(|last| last.text == text && last.by == by) {
-        return Ok(());
+        return Ok(count - 1);
     }
     check_note_count(notes.len() + 1)?;
     // No writes above this line, no refusals below it.
     notes.push(Note { at: clock::now(turn, hotel), by, text, is_override: false });
     // Not a new version: guests and partners see no change.
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
-    Ok(())
+    Ok(count)
 }

@@ -4,45 +4,20 @@ use contracts::reservations;
 use edge::ApiError;
 use poem_openapi::Object;
 
-/// An extra to book.
-#[derive(Debug, Clone, Object)]
-pub struct ExtraChoice {
-    /// One of the hotel's `extras`. A compulsory one is ignored.
-    #[oai(validator(max_length = 64))]
-    pub extra_id: String,
-    /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
-    #[oai(validator(maximum(value = "1000")))]
-    pub quantity: Option<u32>,
-}
-
-impl ExtraChoice {
-    /// Converts the member `extras` of a request.
-    ///
-    /// # Errors
-    /// 400 that names a malformed id.
-    pub fn into_contract(chosen: Vec<Self>) -> Result<Vec<reservations::ExtraChoice>, ApiError> {
-        let convert = |(index, choice): (usize, Self)| {
-            let extra = crate::id_in_body(&choice.extra_id, &format!("/extras/{index}/extra_id"))?;
-            Ok(reservations::ExtraChoice { extra, quantity: choice.quantity })
-        };
-        chosen.into_iter().enumerate().map(convert).collect()
-    }
-
-    /// Reads the query parameter `extras`: ids between commas, each with an optional quantity after a colon, or `none`.
-    ///
-    /// # Errors
-    /// 400 if it contains anything else.
-    pub fn of_parameter(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiError> {
-        let choice = |part: &str| {
-            let (id, quantity) = part.split_once(':').map_or((part, None), |(id, number)| (id, Some(number)));
-            let quantity = quantity.map(str::parse).transpose().ok()?;
-            Some(reservations::ExtraChoice { extra: id.parse().ok()?, quantity })
-        };
-        let parts = text.split(',').map(str::trim).filter(|part| !["", "none"].contains(part));
-        let why =
-            "ids of extras separated by commas, each with an optional quantity, such as `ext_…:2`; or `none`";
-        parts.map(choice).collect::<Option<_>>().ok_or_else(|| ApiError::invalid("/extras", why))
-    }
+/// Reads the query parameter `extras`: ids between commas, each with an optional quantity after a colon, or `none`.
+///
+/// # Errors
+/// 400 if it contains anything else.
+pub fn extra_choices(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiError> {
+    let choice = |part: &str| {
+        let (id, quantity) = part.split_once(':').map_or((part, None), |(id, number)| (id, Some(number)));
+        let quantity = quantity.map(str::parse).transpose().ok()?;
+        Some(reservations::ExtraChoice { extra: id.parse().ok()?, quantity })
+    };
+    let parts = text.split(',').map(str::trim).filter(|part| !["", "none"].contains(part));
+    let why =
+        "ids of extras separated by commas, each with an optional quantity, such as `ext_…:2`; or `none`";
+    parts.map(choice).collect::<Option<_>>().ok_or_else(|| ApiError::invalid("/extras", why))
 }
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.

@@ -23,6 +23,8 @@ const READ: u8 = 0;
 const FLAT: u8 = 1;
 const CREATE: u8 = 2;
 const UPDATE: u8 = 3;
+/// A [`Changed`] within the changes of a record.
+const INNER_UPDATE: u8 = 4;
 
 impl<T, const USE: u8> From<T> for Schema<T, USE> {
     fn from(value: T) -> Self {
@@ -49,6 +51,51 @@ pub fn changes<T: Record>(body: &Unchecked<Update<T>, true>) -> Result<T, ApiErr
     let mut faults = Faults::default();
     input::patch(&mut record, &body.0, &mut faults);
     faults.or(record).map_err(invalid)
+}
+
+/// The changes of an object within the body of a `PATCH`. The name of `T` ends in `Update`, and only its `Option`s can be null.
+pub struct Changed<T> {
+    /// The members that were not sent are blank.
+    pub values: T,
+    sent: Vec<&'static str>,
+}
+
+impl<T> Changed<T> {
+    /// Whether the request has this member.
+    pub fn has(&self, member: &str) -> bool {
+        self.sent.contains(&member)
+    }
+}
+
+impl<T: Record> Input for Changed<T> {
+    fn shape() -> Shape {
+        T::shape()
+    }
+    fn read(value: &Value, faults: &mut Faults) -> Self {
+        let mut changed = Self::blank();
+        input::patch(&mut changed.values, value, faults);
+        for member in T::members() {
+            let is_sent = value.get(member.name).is_some();
+            let may_lack = member.presence != Presence::Required;
+            faults.require(member.name, is_sent || may_lack, input::Code::new("missing"));
+            changed.sent.extend(is_sent.then_some(member.name));
+        }
+        changed
+    }
+    fn write(changed: &Self) -> Value {
+        T::write(&changed.values)
+    }
+    fn blank() -> Self {
+        Self { values: T::blank(), sent: Vec::new() }
+    }
+}
+
+fn is_changed(shape: &Shape) -> bool {
+    match shape {
+        Shape::Record { name, .. } => name.ends_with("Update"),
+        Shape::List { item, .. } => is_changed(item),
+        _ => false,
+    }
 }
 
 impl<T: Input + Send + Sync, const USE: u8> Type for Schema<T, USE> {
@@ -168,16 +215,25 @@ fn record(doc: &'static str, members: &[Member], usage: u8, registry: &mut Regis
         .iter()
         .filter(|member| is_response || !(member.is_read_only || member.is_fixed && usage == UPDATE))
     {
-        let mut own = schema(&member.shape, if is_response { READ } else { CREATE }, registry);
+        let inner = match usage {
+            READ | FLAT => READ,
+            UPDATE if is_changed(&member.shape) => INNER_UPDATE,
+            _ => CREATE,
+        };
+        let mut own = schema(&member.shape, inner, registry);
+        // A member whose default is null tells that from its absence.
+        let is_clearable = member.presence == Presence::Default(Value::Null);
         let mut about = MetaSchema {
             description: Some(member.doc),
-            nullable: usage == UPDATE && member.is_nullable(),
+            nullable: is_clearable || matches!(usage, UPDATE | INNER_UPDATE) && member.is_nullable(),
             ..MetaSchema::ANY
         };
         match (&mut own, &member.presence, usage) {
             // The stored hotel also has the room types and rate plans that are off sale.
             (MetaSchemaRef::Inline(list), _, READ | FLAT) => (list.min_items, list.max_items) = (None, None),
-            (MetaSchemaRef::Inline(_), Presence::Default(value), CREATE) if !member.is_kept => {
+            (MetaSchemaRef::Inline(_), Presence::Default(value), CREATE)
+                if !member.is_kept && !is_clearable =>
+            {
                 about.default = Some(value.clone());
             }
             _ => {}

@@ -60,6 +60,7 @@ mod list;
 mod lost_period;
 mod mandate;
 mod message;
+mod money_input;
 mod night_set;
 mod note;
 mod number;
@@ -76,6 +77,7 @@ mod portal;
 mod portal_entry;
 mod portal_money;
 mod post_line;
+mod posting_input;
 mod privacy;
 mod progress;
 mod received;
@@ -117,11 +119,11 @@ pub use billing::{Billing, InvoicedBy};
 pub use block::{
     BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
     BlockDetails, BlockExposure, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockExposure,
-    GetBlockInvitation, GetBlockedRooms, ListBlockReservations, ListBlocks, PutBlock, ReleaseBlock,
-    ReplaceBlockLink, RoomNights, block_code,
+    GetBlockInvitation, GetBlockedRooms, ListBlockReservations, ListBlocks, ListChangedBlocks, PutBlock,
+    ReleaseBlock, ReplaceBlockLink, RoomNights, block_code,
 };
 pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms, LATE_ENTRY_DAYS};
-pub use booker::{Booker, Guest, GuestDetail};
+pub use booker::{Booker, Guest, GuestDetail, GuestName, Requests};
 pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservations};
 pub use booking_items::{BookingItem, Payout, SettleBookings};
 pub use booking_origin::BookingOrigin;
@@ -132,7 +134,7 @@ pub use books::{
 };
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
-    GetCalendar, Nights, RestrictionsChange, SetCalendar,
+    CalendarOutcome, GetCalendar, GetCalendarVersion, Nights, RestrictionsChange, SetCalendar,
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use cash_book::{
@@ -162,8 +164,8 @@ pub use company_account::{
 pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
 pub use correspondence::Correspondence;
 pub use day::{
-    BookingSummary, Day, DayList, FoundStays, GetDay, GetDayList, KeysObstacle, ListPaymentRequests,
-    ListStays, ListedStay, Occupant, TASKS_LISTED_MAX,
+    BookingSummary, Day, DayList, FoundStays, GetDay, GetDayList, KeysObstacle, ListDoorAccess,
+    ListPaymentRequests, ListStays, ListedStay, Occupant, TASKS_LISTED_MAX,
 };
 pub use deposit::{BankAccount, Deposit, TransferTerms};
 pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, PreviewCheckOut, Undo};
@@ -195,9 +197,9 @@ pub use folio::{Folio, FolioItem, FolioLine, LineReference};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund};
 pub use guest_record::{
-    ALIASES_MAX, AddGuestNote, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote, GuestPage,
-    GuestPosition, GuestRecord, IMPORTED_NAME, ListGuestReservations, ListGuests, MERGED_MAX, MergeGuests,
-    RemoveGuestNote, UpdateGuest,
+    ALIASES_MAX, AddGuestNote, ChangedGuest, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote,
+    GuestPage, GuestPosition, GuestRecord, IMPORTED_NAME, ListChangedGuests, ListGuestReservations,
+    ListGuests, MERGED_MAX, MergeGuests, RemoveGuestNote, UpdateGuest,
 };
 pub use head_count::{HeadCount, ListHeadCounts};
 pub use hold::{
@@ -205,12 +207,12 @@ pub use hold::{
     UpdateReservation, VisitorAddress, is_visitor,
 };
 pub use hotel::{
-    AddRoomType, DeskHotel, FeaturesInUse, GetDeskHotel, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels,
-    Imported, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
+    AddRoomType, DeskHotel, FeaturesInUse, GetDeskHotel, GetHotel, GetManagedHotel, HotelSummary, IMPORT_MAX,
+    ImportHotels, Imported, ListHotelSummaries, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
 };
 pub use housekeeping::{
-    CloseFault, GetMinibar, MINIBAR_QUANTITY_MAX, MinibarLine, MinibarStay, PostMinibar, ROOM_FAULTS_MAX,
-    ReportFault, RoomFault, UndoMinibar,
+    CloseFault, FaultInput, GetMinibar, MINIBAR_QUANTITY_MAX, MinibarLine, MinibarStay, PostMinibar,
+    ROOM_FAULTS_MAX, ReportFault, RoomFault, UndoMinibar,
 };
 pub use invalid::InvalidField;
 pub use invoice::{
@@ -237,6 +239,9 @@ pub use message::{
     GuestMessage, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal, MessageStatus,
     SUBJECT_CHARS_MAX, SendKeys, SendMessage,
 };
+pub use money_input::{
+    CashEntryCreate, CompanyTransfer, CompanyWriteOffCreate, EntryNumber, ManualCashKind, SaleReverse,
+};
 pub use night_set::NightSet;
 pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
@@ -261,8 +266,12 @@ pub use portal::{
 pub use portal_entry::{PortalEntry, SetPortal};
 pub use portal_money::{ExternalAmount, PortalMoney};
 pub use post_line::{
-    DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, REASON_CHARS_MAX,
-    ReverseLine,
+    DESCRIPTION_CHARS_MAX, GetFolioLine, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine,
+    REASON_CHARS_MAX, ReverseLine,
+};
+pub use posting_input::{
+    ChargeInput, DiscountInput, LineNumber, LineNumbers, ListedItemInput, ReasonInput, TaxWaiverInput,
+    WriteOffInput,
 };
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
@@ -500,6 +509,8 @@ protocol::contract! {
         PaymentOpening(PaymentOpening),
         Amount(i64),
         SentEnquiry(SentEnquiry),
+        NoteIndex(u32),
+        CalendarOutcome(CalendarOutcome),
     }
 
     /// Queries.
@@ -509,6 +520,7 @@ protocol::contract! {
         GetManagedHotel,
         GetDeskHotel,
         ListManagedHotels,
+        ListHotelSummaries,
         GetOffers,
         GetReservation,
         GetReservationByLink,
@@ -529,6 +541,7 @@ protocol::contract! {
         ListHotelReservations,
         ListNotes,
         ListCalendarChanges,
+        GetCalendarVersion,
         PreviewCheckOut,
         AwaitPaymentApplied,
         FindGuestReservations,
@@ -546,6 +559,7 @@ protocol::contract! {
         ListReservationInvoices,
         GetGuest,
         ListGuests,
+        ListChangedGuests,
         ListGuestReservations,
         GetFeedZone,
         ListClosures,
@@ -572,6 +586,7 @@ protocol::contract! {
         GetReservations,
         GetBlock,
         ListBlocks,
+        ListChangedBlocks,
         ListBlockReservations,
         GetBlockedRooms,
         GetBlockInvitation,
@@ -603,6 +618,8 @@ protocol::contract! {
         GetBlockExposure,
         GetRooms,
         GetMinibar,
+        GetFolioLine,
+        ListDoorAccess,
     }
 
     /// The replies to queries.
@@ -613,6 +630,7 @@ protocol::contract! {
         Hotel(Hotel),
         ManagedHotel(ManagedHotel),
         ManagedHotels(Vec<ManagedHotel>),
+        HotelSummaries(Vec<HotelSummary>),
         DeskHotel(DeskHotel),
         Offers(Offers),
         Reservation(Reservation),
@@ -630,6 +648,7 @@ protocol::contract! {
         FoundBooking(Option<ReservationId>),
         Notes(Vec<Note>),
         CalendarChanges(Vec<RecordedChange>),
+        CalendarVersion(u32),
         PaymentApplied(bool),
         GuestReservations(Scanned<GuestReservation>),
         PastRetention(PastRetention),
@@ -643,6 +662,7 @@ protocol::contract! {
         Invoices(Vec<InvoiceStatus>),
         Guest(GuestRecord),
         Guests(GuestPage),
+        ChangedGuests(Vec<ChangedGuest>),
         FeedZone(FeedZone),
         Closures(Vec<Closure>),
         FeedKey(FeedKey),
@@ -692,5 +712,7 @@ protocol::contract! {
         BlockExposure(BlockExposure),
         RoomSelection(RoomSelection),
         MinibarStays(Vec<MinibarStay>),
+        FolioLine(ListedLine),
+        DoorAccess(Vec<crate::events::StayProgress>),
     }
 }

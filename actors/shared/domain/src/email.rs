@@ -12,7 +12,35 @@ use crate::text::{CYRILLIC_LAST, is_space, lower_case};
 /// The prefix of a label in Punycode.
 const ENCODED: &str = "xn--";
 /// The longest label of a domain, in ASCII.
-pub const LABEL_BYTES_MAX: usize = 63;
+const LABEL_BYTES_MAX: usize = 63;
+/// The longest address, as it is written and as its [`key`].
+pub const BYTES_MAX: usize = 254;
+
+/// Whether mail can be sent to an address of this form. It has no characters that could inject mail headers.
+pub fn is_valid(email: &str) -> bool {
+    if email.len() > BYTES_MAX {
+        return false;
+    }
+    let key = key(email);
+    let Some((local, domain)) = key.split_once('@') else { return false };
+    let is_label = |label: &str| {
+        (1..=LABEL_BYTES_MAX).contains(&label.len())
+            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+            && !label.starts_with('-')
+            && !label.ends_with('-')
+    };
+    let is_hidden =
+        |c: char| matches!(c, '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{feff}');
+    let plain = |c: char| !c.is_control() && !is_space(c) && !is_hidden(c) && !"<>()[],;:\\\"".contains(c);
+    // `a***@example.com` would be a valid address, but it comes from a masked reply and must not replace the real one.
+    key.len() <= BYTES_MAX
+        && email.chars().all(plain)
+        && !protocol::disclosure::is_masked(email)
+        && local.len() <= 64
+        && local.split('.').all(|part| !part.is_empty())
+        && domain.contains('.')
+        && domain.split('.').all(is_label)
+}
 
 /// The form in which addresses are compared: in lower case, with the domain in ASCII.
 pub fn key(email: &str) -> String {

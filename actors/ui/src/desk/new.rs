@@ -14,10 +14,9 @@ use std::time::Duration;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     BookForGuest, BookingNumber, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails,
-    InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Reservation, Status,
+    GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation, Status,
 };
 use contracts::scope;
-use contracts::users::NAME_CHARS_MAX;
 use domain::input::{Amount, Email, Name, Phone};
 use domain::{ReservationId, RoomId, RoomTypeId};
 use group::Failure;
@@ -42,7 +41,7 @@ const PAYMENT_READS: (u32, Duration) = (80, Duration::from_millis(50));
 /// The fields besides those of the [`stay::Stay`].
 #[derive(Clone, Input)]
 struct Booking {
-    #[input(Text<1, NAME_CHARS_MAX>)]
+    #[input(GuestName)]
     name: String,
     #[input(Option<Phone>)]
     phone: Option<String>,
@@ -55,7 +54,7 @@ struct Booking {
     guest_names: String,
     #[input(domain::input::Language)]
     language: String,
-    #[input(Option<Lines<0, 1_000>>)]
+    #[input(Option<Requests>)]
     requests: Option<String>,
     #[input(Option<Amount>)]
     agreed_price: Option<i64>,
@@ -68,7 +67,7 @@ struct Booking {
     #[input(Option<Name>)]
     cancellation_policy: Option<String>,
     #[input(Option<Name>)]
-    payment_terms: Option<String>,
+    payment_terms_name: Option<String>,
     deposit_due_on: Option<domain::Date>,
     option_until: Option<domain::Date>,
     /// The lost booking that this one replaces.
@@ -249,7 +248,7 @@ fn offer_terms(form: &mut FormState, context: &PageContext, hotel: &domain::Hote
     let policies = hotel.cancellation_policies.iter().map(|known| Choice::new(&known.name, &known.name));
     form.offer("/cancellation_policy", of_rate().chain(policies));
     let terms = hotel.payment_terms.iter().map(|known| Choice::new(&known.name, &known.name));
-    form.offer("/payment_terms", of_rate().chain(terms));
+    form.offer("/payment_terms_name", of_rate().chain(terms));
 }
 
 /// None for a stay that is invalid or refused; its form then says why.
@@ -302,7 +301,7 @@ async fn book(
         payment,
         terms: DeskTerms {
             cancellation_policy: booking.cancellation_policy,
-            payment_terms: booking.payment_terms,
+            payment_terms: booking.payment_terms_name,
             deposit_due_on: booking.deposit_due_on,
             option_until: booking.option_until,
             portal: entry,

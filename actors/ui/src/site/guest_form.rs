@@ -1,8 +1,8 @@
 //! The guest's details at checkout.
 
 use contracts::reservations::{
-    Guest, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Quote,
-    VAT_ID_CHARS_MAX,
+    Guest, GuestDetails, GuestName, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Quote,
+    Requests, VAT_ID_CHARS_MAX,
 };
 use contracts::users::{NAME_CHARS_MAX, check_email, check_name};
 use domain::TimeOfDay;
@@ -17,13 +17,13 @@ type RoomGuest = Option<Text<0, NAME_CHARS_MAX>>;
 
 #[derive(Clone, Input)]
 pub(super) struct GuestForm {
-    #[input(Text<1, NAME_CHARS_MAX>)]
+    #[input(GuestName)]
     name: String,
     #[input(Email)]
     email: String,
     #[input(Option<Phone>)]
     phone: Option<String>,
-    #[input(Option<Lines<0, 1_000>>)]
+    #[input(Option<Requests>)]
     requests: Option<String>,
     arrival: Option<TimeOfDay>,
     #[input(Option<Text<0, INVOICE_NAME_CHARS_MAX>>)]

@@ -1,25 +1,11 @@
 //! The guest adds an address for the invoice, also after the stay. A simplified invoice is then replaced with a full one.
 
-use contracts::reservations::{
-    DetailsChange, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Payer, Reservation,
-    UpdateReservation, VAT_ID_CHARS_MAX,
-};
-use input::{Input, Lines, Text};
+use contracts::reservations::{DetailsChange, InvoiceAddress, Payer, Reservation, UpdateReservation};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-
-#[derive(Clone, Input)]
-struct AddressForm {
-    #[input(Text<1, INVOICE_NAME_CHARS_MAX>)]
-    name: String,
-    #[input(Lines<1, INVOICE_ADDRESS_CHARS_MAX>)]
-    address: String,
-    #[input(Option<Text<0, VAT_ID_CHARS_MAX>>)]
-    vat_id: Option<String>,
-}
 
 #[derive(Serialize)]
 struct AddressPage {
@@ -45,9 +31,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&href));
     }
     lookup::hotel(&mut context, opened.reservation.hotel).await?;
-    let mut form = Form::<AddressForm>::new(&context);
-    if let Some(AddressForm { name, address, vat_id }) = form.submitted(&context, &fields)? {
-        let invoice = Some(Some(InvoiceAddress { name, address, vat_id }));
+    let mut form = Form::<InvoiceAddress>::new(&context);
+    if let Some(address) = form.submitted(&context, &fields)? {
+        let invoice = Some(Some(address));
         let details = DetailsChange { invoice, ..DetailsChange::default() };
         let update = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
         if form.send(&context, &opened.call, update).await?.is_some() {

@@ -1,30 +1,14 @@
 //! A guest's review of a stay: the invitation on the booking's page, and the form.
 
 use contracts::reservations::{Refusal, Reservation, ReviewStay};
-use contracts::search::{
-    GetReviewOfStay, RATING_MAX, REVIEW_AUTHOR_CHARS_MAX, REVIEW_TEXT_CHARS_MAX, REVIEW_TITLE_CHARS_MAX,
-    Review, ReviewStatus, ReviewText,
-};
+use contracts::search::{GetReviewOfStay, Review, ReviewStatus, ReviewText};
 use domain::ReservationId;
-use input::{Input, Int, Lines, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking, Visitor};
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 use crate::parts::view::HotelView;
-
-#[derive(Clone, Input)]
-struct ReviewInput {
-    #[input(Int<1, { RATING_MAX as i64 }>)]
-    rating: u8,
-    #[input(Text<0, REVIEW_TITLE_CHARS_MAX>, default)]
-    title: String,
-    #[input(Lines<0, REVIEW_TEXT_CHARS_MAX>, default)]
-    text: String,
-    #[input(Text<1, REVIEW_AUTHOR_CHARS_MAX>)]
-    author: String,
-}
 
 #[derive(Serialize)]
 struct ReviewPage {
@@ -41,19 +25,15 @@ pub(super) struct ReviewCard {
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let mut form = Form::<ReviewInput>::new(&context);
+    let mut form = Form::<ReviewText>::new(&context);
     let posted = form.submitted(&context, &fields)?;
     // The key is that of the link in the invitation.
     let opened = lookup::booking(&mut context, &fields).await?;
     let booking = &opened.reservation;
     let href = opened.href();
     let locale = context.locale;
-    if let Some(ReviewInput { rating, title, text, author }) = posted {
-        let request = ReviewStay {
-            reservation: booking.id,
-            content: ReviewText { rating, title, text, author },
-            expect: None,
-        };
+    if let Some(content) = posted {
+        let request = ReviewStay { reservation: booking.id, content, expect: None };
         match context.attempt(&opened.call, request).await? {
             Ok(()) => context.flash("", text!(locale, "review-pending")),
             Err(refusal @ Refusal::InvalidReview(_)) => form.refuse(&refusal),

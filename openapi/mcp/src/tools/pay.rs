@@ -73,7 +73,8 @@ pub(super) struct Payment {
 #[derive(Deserialize)]
 struct Stored {
     status: String,
-    amount: Option<Money>,
+    amount: Option<i64>,
+    currency: Option<String>,
     failure: Option<Failure>,
     next_action: Option<NextAction>,
 }
@@ -115,7 +116,10 @@ impl Call for PayReservation {
         };
         Ok(Payment {
             status: paid.status,
-            amount: paid.amount.map(|amount| amount.text()),
+            amount: paid
+                .amount
+                .zip(paid.currency)
+                .map(|(amount, currency)| Money { amount, currency }.text()),
             failure: paid.failure.map(|failure| failure.code),
             confirm_at: paid.next_action.map(|action| action.redirect_url),
             next_step,
@@ -153,7 +157,7 @@ impl Call for GetPaymentLink {
     async fn call(self, visit: &Visit) -> Result<PaymentLink, Failed> {
         let held = reservation::read(visit, &self.reservation_id).await?;
         let change = held.change.filter(|change| change.status == "awaiting_payment");
-        let due = change.map_or(held.payment.now, |change| change.payable);
+        let due = change.map_or(held.payment.due_now, |change| change.payable);
         if held.status != Status::Held && due.amount == 0 {
             let status = held.status.name();
             return Err(Failed::new(

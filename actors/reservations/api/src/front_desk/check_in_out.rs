@@ -1,29 +1,29 @@
 //! Check-in, check-out, no-show, and undoing them: for one stay, or for all stays of a reservation for which it is possible.
 
-use api_types::scope;
+use api_types::{OptionalBody, scope};
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, PreviewCheckOut, Refusal, Reservation,
+    CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, PreviewCheckOut, Reservation,
     RoomWarning, Status, Undo,
 };
-use domain::ReservationId;
-use edge::{ApiError, IfMatch, OptionalJson, SignedIn, WithETag};
+use domain::{Money, ReservationId};
+use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use input::Input;
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query as Parameter};
-use poem_openapi::{Object, OpenApi};
 
 use crate::reservation::response::{ReservationResponse, Warning};
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
 /// The terms of an early departure.
-#[derive(Debug, Default, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReservationCheckOut {
     /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
-    penalty: Option<api_types::Money>,
-    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    fee: Option<Money>,
+    /// In place of `fee`: the guest pays for all nights, without the tourist taxes of those that are left. After the
     /// booked departure: the nights since cost nothing.
-    #[oai(default)]
+    #[input(default)]
     keep_price: bool,
 }
 
@@ -49,7 +49,7 @@ impl Api {
     /// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
     /// with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
     /// at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-    /// out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
+    /// out too: its check-in was not recorded. `warnings` has the code `open_balance` if an amount is still due. A guest who is still checked in after
     /// the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
@@ -61,7 +61,7 @@ impl Api {
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
-        departure: OptionalJson<ReservationCheckOut>,
+        departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.depart(&caller, (&reservation_id.0, None), if_match.0.as_ref(), dry_run.0, departure.0).await
     }
@@ -165,7 +165,7 @@ impl Api {
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
-        departure: OptionalJson<ReservationCheckOut>,
+        departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.depart(
             &caller,
@@ -271,8 +271,9 @@ fn read(
     (reservation, stay): Ids<'_>,
     if_match: Option<&IfMatch>,
 ) -> Result<(ReservationId, Option<u16>, Option<u32>), ApiError> {
-    let stay = stay.map(str::parse::<u16>).transpose().map_err(|_| problem(Refusal::NoSuchStay))?;
-    Ok((api_types::id_in_path(reservation)?, stay, expected_version(if_match)?))
+    let reservation = api_types::id_in_path(reservation)?;
+    let stay = stay.map(|stay| api_types::stay_in_path(reservation, stay)).transpose()?;
+    Ok((reservation, stay, expected_version(if_match)?))
 }
 
 impl Api {
@@ -310,13 +311,12 @@ impl Api {
         ids: Ids<'_>,
         if_match: Option<&IfMatch>,
         dry_run: bool,
-        terms: Option<ReservationCheckOut>,
+        terms: ReservationCheckOut,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let (reservation, stay, expect) = read(ids, if_match)?;
         let call = caller.call();
-        let ReservationCheckOut { penalty, keep_price } = terms.unwrap_or_default();
-        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        let check_out = CheckOut { reservation, stay, penalty, keep_price, expect };
+        let check_out =
+            CheckOut { reservation, stay, penalty: terms.fee, keep_price: terms.keep_price, expect };
         let done = if dry_run {
             self.0.call(&call, PreviewCheckOut { check_out }).await?
         } else {

@@ -1,24 +1,30 @@
 //! Options and deposits: the reservations that wait for their guests until a date.
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::reservations::{Deadline, ExtendDeadline, ListDeadlines, Position};
+use domain::Date;
 use edge::{ApiError, Cursor, IfMatch, Json, Limit, Page, SignedIn, WithETag};
+use input::Input;
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query as Parameter};
-use poem_openapi::{Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// Another end of an option, or another due date of a deposit. Send one of the two.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-struct ReservationExtendDeadline {
-    /// The last day of an open option, from today to the check-in date.
-    option_until: Option<edge::Date>,
-    /// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
-    deposit_due_on: Option<edge::Date>,
+/// Another end of an option.
+#[derive(Input)]
+struct OptionExtend {
+    /// Its last day, from today to the check-in date.
+    option_until: Date,
+}
+
+/// Another due date of a deposit.
+#[derive(Input)]
+struct DepositExtend {
+    /// The last day to pay it, from today to the check-in date.
+    deposit_due_on: Date,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
@@ -58,39 +64,76 @@ impl Api {
         self.list(&caller, &hotel_id, Deadline::OfDeposit, only_overdue, (limit.0, cursor.0)).await
     }
 
-    /// Extend an option or the time to pay a deposit
+    /// Extend an option
     ///
     /// Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-    /// 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
-    /// date, which sends no mail.
+    /// 409 `wrong-status` once it is accepted, released or expired.
     #[oai(
-        path = "/reservations/:reservation_id/extend-deadline",
+        path = "/reservations/:reservation_id/extend-option",
         method = "post",
-        operation_id = "extendDeadline"
+        operation_id = "extendOption"
     )]
-    async fn extend(
+    async fn extend_option(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        extension: Json<ReservationExtendDeadline>,
+        extension: Body<OptionExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let (deadline, until) = match (extension.0.option_until, extension.0.deposit_due_on) {
-            (Some(until), None) => (Deadline::OfOption, until),
-            (None, Some(until)) => (Deadline::OfDeposit, until),
-            _ => return Err(ApiError::invalid("/option_until", "send either this or `deposit_due_on`")),
-        };
-        let request =
-            ExtendDeadline { reservation, deadline, until: api_types::contract_date(until), expect };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.extend(
+            &caller,
+            &reservation_id,
+            if_match.0.as_ref(),
+            Deadline::OfOption,
+            extension.0.option_until,
+        )
+        .await
+    }
+
+    /// Extend the time to pay a deposit
+    ///
+    /// Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
+    #[oai(
+        path = "/reservations/:reservation_id/extend-deposit",
+        method = "post",
+        operation_id = "extendDeposit"
+    )]
+    async fn extend_deposit(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        extension: Body<DepositExtend>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.extend(
+            &caller,
+            &reservation_id,
+            if_match.0.as_ref(),
+            Deadline::OfDeposit,
+            extension.0.deposit_due_on,
+        )
+        .await
     }
 }
 
 impl Api {
+    async fn extend(
+        &self,
+        caller: &SignedIn,
+        reservation_id: &str,
+        if_match: Option<&IfMatch>,
+        deadline: Deadline,
+        until: Date,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match)?;
+        let request =
+            ExtendDeadline { reservation: api_types::id_in_path(reservation_id)?, deadline, until, expect };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
     async fn list(
         &self,
         caller: &SignedIn,

@@ -2,6 +2,7 @@
 
 use api_types::Balance;
 use contracts::reservations::{FolioLine, Note, Reservation, TimelineEntry};
+use domain::StayId;
 use poem_openapi::Object;
 
 use super::messages::ReservationMessage;
@@ -32,7 +33,7 @@ pub(super) struct HistoryEntry {
 }
 
 pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let currency = reservation.currency;
+    let (id, currency) = (reservation.id, reservation.currency);
     let prices = reservation.terms.agreed_prices.into_iter().map(|price| HistoryEntry {
         at: price.at.into(),
         what: "price_agreed".to_owned(),
@@ -45,7 +46,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         sent_message: None,
     });
     let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
-        stay_id: stay.map(|stay| stay.to_string()),
+        stay_id: stay.map(|stay| StayId::new(id, stay).to_string()),
         at: at.into(),
         what: event.as_str().to_owned(),
         by,
@@ -97,7 +98,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         by_name: None,
         total: None,
         list_total: None,
-        stay_id: line.stay.map(|stay| stay.to_string()),
+        stay_id: line.stay.map(|stay| StayId::new(id, stay).to_string()),
     });
     let mut entries: Vec<_> = events.chain(prices).chain(notes).chain(messages).chain(lines).collect();
     // Stable: events of one instant keep their order.

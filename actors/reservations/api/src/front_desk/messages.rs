@@ -1,31 +1,36 @@
 //! The operations by which staff writes to a guest.
 
-use api_types::{id_in_path, scope};
-use contracts::reservations::{self as contract, GuestMessage, SendKeys, SendMessage};
+use api_types::{Body, id_in_path, scope};
+use contracts::reservations::{
+    self as contract, GetReservation, GuestMessage, ListNotes, MESSAGE_CHARS_MAX, SUBJECT_CHARS_MAX,
+    SendKeys, SendMessage,
+};
+use domain::InvoiceId;
+use domain::input::Email;
 use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, SignedIn};
+use input::{Input, Lines, Text};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 
-use crate::reservation::operations::{line, prose};
+use super::notes::numbered;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
 /// An email with a text, an invoice or both.
-#[derive(Object)]
+#[derive(Input)]
 struct ReservationMessageCreate {
     /// The recipient. By default the payer of the invoice, or without an invoice the guest.
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(Option<Email>)]
     email: Option<String>,
     /// By default it names the booking or the invoice.
-    #[oai(validator(min_length = 1, max_length = 150))]
+    #[input(Option<Text<1, SUBJECT_CHARS_MAX>>)]
     subject: Option<String>,
     /// Plain text, with its own greeting. It can be empty if an invoice is attached.
-    #[oai(validator(max_length = 3000))]
+    #[input(Lines<0, MESSAGE_CHARS_MAX>)]
     text: String,
     /// An invoice or a credit note of the reservation, which is attached as PDF.
-    #[oai(validator(max_length = 64))]
-    invoice_id: Option<String>,
+    invoice_id: Option<InvoiceId>,
 }
 
 /// Whether the mail server has accepted an email. One that has `failed` is not tried again.
@@ -90,16 +95,16 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<ReservationMessageCreate>,
+        new: Body<ReservationMessageCreate>,
     ) -> Result<CreatedUnversioned<ReservationMessage>, ApiError> {
         let ReservationMessageCreate { email, subject, text, invoice_id } = new.0;
         let request = SendMessage {
             expect: expected_version(if_match.0.as_ref())?,
             reservation: id_in_path(&reservation_id)?,
-            to: email.map(address).transpose()?,
-            subject: line(subject, "/subject")?.unwrap_or_default(),
-            text: prose(Some(text), "/text")?.unwrap_or_default(),
-            invoice: invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?,
+            to: email,
+            subject: subject.unwrap_or_default(),
+            text,
+            invoice: invoice_id,
         };
         let mut found = self.0.call(&caller.call(), request).await?;
         // The reply to a repeated request has no messages after an erasure.
@@ -111,6 +116,31 @@ impl Api {
         let value = ReservationMessage::of(found.correspondence.messages.len(), message);
         let location = format!("/v1/reservations/{}/messages/{}", found.id, value.id);
         Ok(CreatedUnversioned { location, value })
+    }
+
+    /// Get a message to a guest
+    ///
+    /// For staff. Its `status` says whether the mail server has accepted it.
+    #[oai(
+        path = "/reservations/:reservation_id/messages/:message_id",
+        method = "get",
+        operation_id = "getReservationMessage"
+    )]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The message
+        message_id: Path<String>,
+    ) -> Result<Json<ReservationMessage>, ApiError> {
+        let reservation = id_in_path(&reservation_id)?;
+        let call = caller.call();
+        // Only staff passes this query, while the owner can read the reservation too.
+        self.0.call(&call, ListNotes { reservation }).await?;
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let (index, message) = numbered(found.correspondence.messages, &message_id)?;
+        Ok(Json(ReservationMessage::of(index, message)))
     }
 
     /// Send a guest the keys
@@ -130,9 +160,4 @@ impl Api {
         self.0.call(&caller.call(), SendKeys { reservation: id_in_path(&reservation_id)?, expect }).await?;
         Ok(NoContent)
     }
-}
-
-/// Checks it like the address of a guest.
-fn address(email: String) -> Result<String, ApiError> {
-    Ok(api_types::Guest { name: "Guest".to_owned(), email, phone: None, language: None }.checked("")?.email)
 }

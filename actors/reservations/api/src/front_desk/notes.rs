@@ -1,31 +1,29 @@
 //! Operations on the notes of staff, about a reservation or about a guest.
 
-use api_types::{id_in_path, scope};
+use api_types::{Body, id_in_path, scope};
 use contracts::reservations::{
-    self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, Note, RemoveGuestNote,
+    self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, NOTE_CHARS_MAX, Note, RemoveGuestNote,
 };
-use edge::{
-    ApiError, CreatedUnversioned, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn,
-    problem_types,
-};
+use domain::ReservationId;
+use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
+use input::{Input, Lines};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
-use crate::reservation::operations::prose;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
 /// A note for colleagues.
-#[derive(Object)]
+#[derive(Input)]
 struct NoteCreate {
     /// The note. The guest does not see it.
-    #[oai(validator(min_length = 1, max_length = 1000))]
+    #[input(Lines<1, NOTE_CHARS_MAX>)]
     text: String,
 }
 
 /// A note for colleagues.
-#[derive(Object)]
+#[derive(Clone, Object)]
 struct ReservationNote {
     /// Identifies it within the reservation.
     id: String,
@@ -37,6 +35,13 @@ struct ReservationNote {
     by: String,
     /// The note.
     text: String,
+}
+
+impl ReservationNote {
+    fn of(reservation: ReservationId, (index, note): (usize, Note)) -> Self {
+        let Note { at, by, text, .. } = note;
+        Self { id: (index + 1).to_string(), reservation_id: reservation.to_string(), at: at.into(), by, text }
+    }
 }
 
 /// A note about a guest.
@@ -75,21 +80,65 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<NoteCreate>,
+        new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<ReservationNote>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = id_in_path(&reservation_id)?;
-        let text = prose(Some(new.0.text), "/text")?.unwrap_or_default();
-        self.0.call(&caller.call(), AddNote { reservation, text: text.clone(), expect }).await?;
+        let index =
+            self.0.call(&caller.call(), AddNote { reservation, text: new.0.text, expect }).await? as usize;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
-        let Note { at, by, .. } = notes.into_iter().rfind(|note| note.text == text).ok_or_else(removed)?;
-        let id = at.millis().to_string();
-        let reservation_id = reservation.to_string();
-        let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
+        let value =
+            ReservationNote::of(reservation, notes.into_iter().enumerate().nth(index).ok_or_else(removed)?);
         Ok(CreatedUnversioned {
-            location,
-            value: ReservationNote { id, reservation_id, at: at.into(), by, text },
+            location: format!("/v1/reservations/{reservation}/notes/{}", value.id),
+            value,
         })
+    }
+
+    /// List the notes of a reservation
+    ///
+    /// For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
+    #[oai(
+        path = "/reservations/:reservation_id/notes",
+        method = "get",
+        operation_id = "listReservationNotes",
+        tag = "Tag::FrontDesk"
+    )]
+    async fn list_of_reservation(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<ReservationNote>>, ApiError> {
+        let reservation = id_in_path(&reservation_id)?;
+        let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
+        let notes =
+            notes.into_iter().enumerate().map(|note| ReservationNote::of(reservation, note)).collect();
+        paging.page(&self.0.cursors, limit.0, notes, |note: &ReservationNote| note.id.clone()).map(Json)
+    }
+
+    /// Get a note of a reservation
+    ///
+    /// For staff.
+    #[oai(
+        path = "/reservations/:reservation_id/notes/:note_id",
+        method = "get",
+        operation_id = "getReservationNote",
+        tag = "Tag::FrontDesk"
+    )]
+    async fn get_of_reservation(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The note
+        note_id: Path<String>,
+    ) -> Result<Json<ReservationNote>, ApiError> {
+        let reservation = id_in_path(&reservation_id)?;
+        let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
+        Ok(Json(ReservationNote::of(reservation, numbered(notes, &note_id)?)))
     }
 
     /// List the notes about a guest
@@ -133,17 +182,41 @@ impl Api {
         hotel_id: Path<String>,
         /// The guest
         guest_id: Path<String>,
-        new: Json<NoteCreate>,
+        new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<GuestNote>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let hotel = id_in_path(&hotel_id)?;
         let guest = id_in_path(&guest_id)?;
-        let text = prose(Some(new.0.text), "/text")?.unwrap_or_default();
-        let record =
-            self.0.call(&caller.call(), AddGuestNote { hotel, guest, text: text.clone(), expect }).await?;
-        let note = record.notes.into_iter().rfind(|note| note.text == text).ok_or_else(removed)?;
+        let mut record =
+            self.0.call(&caller.call(), AddGuestNote { hotel, guest, text: new.0.text, expect }).await?;
+        let note = record.notes.pop().ok_or_else(removed)?;
         let location = format!("/v1/hotels/{}/guests/{}/notes/{}", record.hotel, record.id, note.number);
         Ok(CreatedUnversioned { location, value: note.into() })
+    }
+
+    /// Get a note about a guest
+    ///
+    /// 404 once it is removed.
+    #[oai(
+        path = "/hotels/:hotel_id/guests/:guest_id/notes/:note_id",
+        method = "get",
+        operation_id = "getGuestNote",
+        tag = "Tag::Guests"
+    )]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The guest
+        guest_id: Path<String>,
+        /// The note
+        note_id: Path<String>,
+    ) -> Result<Json<GuestNote>, ApiError> {
+        let request = GetGuest { hotel: id_in_path(&hotel_id)?, guest: id_in_path(&guest_id)? };
+        let notes = self.0.call(&caller.call(), request).await?.notes;
+        let number: u32 = id_in_path(&note_id)?;
+        Ok(Json(notes.into_iter().find(|note| note.number == number).ok_or_else(unknown)?.into()))
     }
 
     /// Remove a note about a guest
@@ -169,10 +242,20 @@ impl Api {
         let expect = expected_version(if_match.0.as_ref())?;
         let hotel = id_in_path(&hotel_id)?;
         let guest = id_in_path(&guest_id)?;
-        let number = note_id.parse().map_err(|_| Problem::new(&problem_types::NOT_FOUND))?;
+        let number = id_in_path(&note_id)?;
         self.0.call(&caller.call(), RemoveGuestNote { hotel, guest, number, expect }).await?;
         Ok(NoContent)
     }
+}
+
+/// The item with the id in a path, and its index. Ids count from 1.
+pub(super) fn numbered<T>(items: Vec<T>, id: &str) -> Result<(usize, T), ApiError> {
+    let number: std::num::NonZeroUsize = id_in_path(id)?;
+    items.into_iter().enumerate().nth(number.get() - 1).ok_or_else(unknown)
+}
+
+fn unknown() -> ApiError {
+    ApiError::not_found("There is no resource with this id.")
 }
 
 fn removed() -> ApiError {

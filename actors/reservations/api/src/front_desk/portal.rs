@@ -1,50 +1,15 @@
 //! Staff enters the portal of a booking, and its number there.
 
-use api_types::{Money, scope};
+use api_types::{Body, scope};
 use contracts::reservations::{PortalEntry, SetPortal};
-use edge::{ApiError, IfMatch, Json, NoContent, SignedIn, WithETag};
+use edge::{ApiError, IfMatch, NoContent, SignedIn, WithETag};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
 
-use crate::reservation::operations::line;
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
-
-/// The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the reservation.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-pub(super) struct ReservationPortalCreate {
-    /// The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    channel: String,
-    /// The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    external_id: String,
-    /// The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
-    commission: Option<Money>,
-    /// The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another amount needs
-    /// `refunds:write`.
-    collected: Option<Money>,
-}
-
-impl ReservationPortalCreate {
-    /// `at` is the JSON pointer of the object.
-    pub fn into_contract(self, at: &str) -> Result<PortalEntry, ApiError> {
-        let text =
-            |text, name: &str| line(Some(text), &format!("{at}/{name}")).map(Option::unwrap_or_default);
-        let amount = |money: Option<Money>, name: &str| {
-            money.map(|money| money.into_contract(&format!("{at}/{name}"))).transpose()
-        };
-        Ok(PortalEntry {
-            channel: text(self.channel, "channel")?,
-            id: text(self.external_id, "external_id")?,
-            commission: amount(self.commission, "commission")?,
-            collected: amount(self.collected, "collected")?,
-        })
-    }
-}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
@@ -64,11 +29,11 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<ReservationPortalCreate>,
+        new: Body<PortalEntry>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let request = SetPortal {
             reservation: api_types::id_in_path(&reservation_id)?,
-            portal: Some(new.0.into_contract("")?),
+            portal: Some(new.0),
             expect: expected_version(if_match.0.as_ref())?,
         };
         let call = caller.call();

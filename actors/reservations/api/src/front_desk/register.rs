@@ -1,14 +1,12 @@
 //! Operations on the guest register.
 
-use api_types::{Schema, scope};
+use api_types::{Body, Schema, scope};
 use contracts::reservations::{
     BookingNumber, GetRegistrationForms, GetRegistrations, GetReservation, ListRegister, Nights, Register,
     RegisterEntry, RegisteredPerson, Registration, Reservation,
 };
-use edge::{
-    ApiError, Csv, Cursor, IfMatch, JsonOrCsv, Limit, Page, Problem, SignedIn, Unchecked, WithETag,
-    problem_types,
-};
+use domain::StayId;
+use edge::{ApiError, Csv, Cursor, IfMatch, Json, Limit, Page, Problem, SignedIn, WithETag, problem_types};
 use group::{Call, Failure};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -42,7 +40,7 @@ impl From<RegisterEntry> for Entry {
         Self {
             reservation_id: entry.reservation.to_string(),
             booking_number: BookingNumber::from(entry.reservation).to_string(),
-            stay_id: entry.stay.to_string(),
+            stay_id: StayId::new(entry.reservation, entry.stay).to_string(),
             check_in: api_types::date(entry.check_in),
             check_out: api_types::date(entry.check_out),
             room_number: entry.room_number,
@@ -71,7 +69,7 @@ impl Api {
         stay_id: Path<String>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = stay_number(&stay_id)?;
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
         let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         self.stored(&call, &found, stay).await
@@ -94,14 +92,13 @@ impl Api {
         reservation_id: Path<String>,
         /// The stay
         stay_id: Path<String>,
-        form: Unchecked<Schema<Registration>>,
+        form: Body<Registration>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = stay_number(&stay_id)?;
-        let registration = input::read::<Registration>(&form.0).map_err(api_types::invalid)?;
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
         let call = caller.call();
-        let request = Register { reservation, stay, registration, arrival: None, expect };
+        let request = Register { reservation, stay, registration: form.0, arrival: None, expect };
         let saved = self.0.call(&call, request).await?;
         self.stored(&call, &saved, stay).await
     }
@@ -109,14 +106,12 @@ impl Api {
     /// List the guest register
     ///
     /// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
-    /// come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person. Numbers of
+    /// come have no entry. Numbers of
     /// documents, and the addresses of many people, need a recent sign-in and are in the security log.
     #[oai(path = "/hotels/:hotel_id/register", method = "get", operation_id = "listRegister")]
-    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
         #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        request: &poem::Request,
         /// The hotel
         hotel_id: Path<String>,
         /// The first date of arrival
@@ -125,23 +120,37 @@ impl Api {
         to: Parameter<edge::Date>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<JsonOrCsv<Page<Entry>>, ApiError> {
+    ) -> Result<Json<Page<Entry>>, ApiError> {
         let call = caller.call();
         let hotel = api_types::id_in_path(&hotel_id)?;
         let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
-        let empty = || Csv { name: String::new(), bytes: String::new().into() };
-        let wants_csv = matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_));
-        if wants_csv {
-            let file = spreadsheets::register::csv(&self.0.client, &call, hotel, arrivals, None).await;
-            let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
-            return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
-        }
         let cursors = self.0.cursors.of(&caller);
         let list = ("listRegister", hotel, arrivals);
         let after = cursors.decode(&list, cursor.0)?;
         let request = ListRegister { hotel, arrivals, after, limit: limit.0.get() as u32 + 1 };
         let found = self.0.call(&call, request).await?;
-        Ok(JsonOrCsv::Json(cursors.page(found, limit.0, &list, RegisterEntry::position).map(Entry::from)))
+        Ok(Json(cursors.page(found, limit.0, &list, RegisterEntry::position).map(Entry::from)))
+    }
+
+    /// Get the guest register as CSV
+    ///
+    /// One file with the entries of `listRegister`, and a row for each person.
+    #[oai(path = "/hotels/:hotel_id/register.csv", method = "get", operation_id = "getRegisterCsv")]
+    async fn file(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first date of arrival
+        from: Parameter<edge::Date>,
+        /// The last date of arrival, included
+        to: Parameter<edge::Date>,
+    ) -> Result<Csv, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let file = spreadsheets::register::csv(&self.0.client, &caller.call(), hotel, arrivals, None).await;
+        let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(Csv { name, bytes: text.into() })
     }
 }
 
@@ -163,8 +172,4 @@ impl Api {
         let entry = entries.into_iter().find(|entry| entry.stay == stay).ok_or_else(missing)?;
         Ok(WithETag::new(reservation.version.into(), entry.registration.into()))
     }
-}
-
-fn stay_number(id: &str) -> Result<u16, ApiError> {
-    id.parse().map_err(|_| Problem::new(&problem_types::NOT_FOUND).into())
 }

@@ -4,7 +4,7 @@ use api_types::{Balance, scope};
 use contracts::reservations::{
     DayList, FoundStays, GetDayList, ListPaymentRequests, ListStays, ListedStay, Occupant, Reservation,
 };
-use domain::HotelId;
+use domain::{HotelId, StayId};
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -19,7 +19,7 @@ pub(crate) struct Api(pub Shared);
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct HotelStay {
-    /// Unique within the reservation.
+    /// `sty_…`
     id: String,
     /// The reservation.
     reservation_id: String,
@@ -48,7 +48,7 @@ struct HotelStay {
 impl From<Occupant> for HotelStay {
     fn from(occupant: Occupant) -> Self {
         Self {
-            id: occupant.stay.to_string(),
+            id: StayId::new(occupant.reservation, occupant.stay).to_string(),
             reservation_id: occupant.reservation.to_string(),
             status: occupant.status.into(),
             room_number: occupant.room_number,
@@ -97,16 +97,28 @@ impl Api {
         /// Only in the room with this number on its door. Case is ignored.
         #[oai(validator(min_length = 1, max_length = 20))]
         room_number: Parameter<Option<String>>,
-        /// The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default, all that are in
-        /// house are listed, and for other statuses the hotel's business date counts.
-        date: Parameter<Option<edge::Date>>,
+        /// Only with this date of departure, for the statuses `in_house` and `departed`. By default all that are in house are listed, or
+        /// those that have departed on the hotel's business date.
+        check_out: Parameter<Option<edge::Date>>,
+        /// Only with this check-in date, for the other statuses. By default the hotel's business date.
+        check_in: Parameter<Option<edge::Date>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
+        let status = status.0.unwrap_or(StayStatus::InHouse);
+        let has_arrived = matches!(status, StayStatus::InHouse | StayStatus::Departed);
+        let (date, other, pointer) = if has_arrived {
+            (check_out.0, check_in.0, "/check_in")
+        } else {
+            (check_in.0, check_out.0, "/check_out")
+        };
+        if other.is_some() {
+            return Err(ApiError::invalid(pointer, "not with this `status`"));
+        }
         let request = ListStays {
             hotel: api_types::id_in_path(&hotel_id)?,
-            status: status.0.unwrap_or(StayStatus::InHouse).into(),
-            date: date.0.map(api_types::contract_date),
+            status: status.into(),
+            date: date.map(api_types::contract_date),
             room_number: room_number.0,
         };
         let stays = match self.0.call(&caller.call(), request).await? {
@@ -188,7 +200,7 @@ impl Api {
 
     /// List unpaid payment links
     ///
-    /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+    /// Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
     #[oai(path = "/hotels/:hotel_id/payment-requests", method = "get", operation_id = "listPaymentRequests")]
     async fn payment_requests(
         &self,
@@ -227,7 +239,7 @@ impl Api {
         stays: Vec<HotelStay>,
         (limit, paging): (OptionalLimit, Paging),
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        let key = |stay: &HotelStay| (stay.reservation_id.clone(), stay.id.clone());
+        let key = |stay: &HotelStay| stay.id.clone();
         Ok(Json(paging.page(&self.0.cursors, limit, stays, key)?))
     }
 }

@@ -1,6 +1,8 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests};
+use contracts::reservations::{
+    ExtraChoice, GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests,
+};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Page, Paging};
 use group::{Call, Failure};
@@ -55,7 +57,7 @@ impl Api {
         reservation_id: Parameter<Option<String>>,
         /// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is
         /// for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
-        #[oai(validator(min_length = 1, max_length = 5))]
+        #[oai(validator(max_length = 64))]
         stay_id: Parameter<Option<String>>,
         /// A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one
         /// address. With `reservation_id`, the reservation's own code applies if this is omitted.
@@ -84,12 +86,16 @@ impl Api {
         let id = reservation_id.0.as_deref();
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
-        let extras = extras.0.as_deref().map(api_types::ExtraChoice::of_parameter).transpose()?;
-        let changed_room =
-            stay_id.0.map(|id| crate::reservation::stays::number(&id, "/stay_id")).transpose()?;
-        if changed_room.is_some() && change_of.is_none() {
-            return Err(ApiError::invalid("/stay_id", "only with `reservation_id`"));
-        }
+        let extras = extras.0.as_deref().map(api_types::extra_choices).transpose()?;
+        let changed_room = match (stay_id.0, change_of) {
+            (None, _) => None,
+            (Some(_), None) => return Err(ApiError::invalid("/stay_id", "only with `reservation_id`")),
+            (Some(id), Some(reservation)) => Some(api_types::stay_in_body(
+                reservation,
+                api_types::id_in_body(&id, "/stay_id")?,
+                "/stay_id",
+            )?),
+        };
         let unnamed = match change_of {
             Some(reservation) => GetOffers::as_booked(
                 &self.0.call(&caller.call(), GetReservation { reservation }).await?,
@@ -129,11 +135,9 @@ impl Shared {
         &self,
         call: &Call,
         mut quote: Quote,
-        chosen: Option<Vec<api_types::ExtraChoice>>,
+        chosen: Option<Vec<ExtraChoice>>,
     ) -> Result<Quote, ApiError> {
-        let Some(chosen) = chosen.map(api_types::ExtraChoice::into_contract).transpose()? else {
-            return Ok(quote);
-        };
+        let Some(chosen) = chosen else { return Ok(quote) };
         let hotel = self.call(call, GetHotel { hotel: quote.hotel }).await?;
         quote.choose_extras(&hotel.extras, &chosen).map_err(|why| problem(Refusal::Invalid(why)))?;
         Ok(quote)

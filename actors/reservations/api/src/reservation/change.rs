@@ -1,57 +1,44 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Money, scope};
+use api_types::{Body, Money, OptionalBody, scope};
 use contracts::reservations::{
-    self, AddStays, CancelRoom, GetReservation, PreviewCancelRoom, PreviewChange, Quote, StayChange,
-    WithdrawChange,
+    self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, GetReservation, PreviewCancelRoom, PreviewChange,
+    Quote, StayChange, WithdrawChange,
 };
 use domain::ReservationId;
-use edge::{ApiError, ClientAddress, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use edge::{ApiError, ClientAddress, Created, IfMatch, SignedIn, WithETag};
+use input::{Input, Text};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use use_cases::changes;
 
 use super::response::ReservationResponse;
-use super::stays::StayCreate;
+use super::stays::ChosenOffers;
 use crate::{Shared, Tag, expected_version, problem};
 
 pub(crate) struct Api(pub Shared);
 
 /// How to change a stay.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReservationChange {
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
-    #[oai(validator(min_length = 10, max_length = 400000))]
+    #[input(Text<10, CHANGE_OFFER_CHARS_MAX>)]
     offer: String,
     /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
     /// nothing.
-    penalty: Option<Money>,
-    /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+    fee: Option<domain::Money>,
+    /// Only for the hotel, in place of `fee`: the guest pays the old price, and a fee or a discount makes up for the
     /// difference. Tourist taxes follow the new stay. It needs `refunds:write`.
-    #[oai(default)]
+    #[input(default)]
     keep_price: bool,
 }
 
-/// The rooms to add.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-struct ReservationStaysCreate {
-    /// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
-    #[oai(validator(min_length = 10, max_length = 20000))]
-    offer: Option<String>,
-    /// In place of `offer`: up to ten offers, each with the name of its guest.
-    #[oai(validator(min_items = 1, max_items = 10))]
-    stays: Option<Vec<StayCreate>>,
-}
-
 /// How to cancel one room.
-#[derive(Debug, Default, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct StayCancel {
     /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
     /// that the room's policy sets.
-    penalty: Option<Money>,
+    fee: Option<domain::Money>,
 }
 
 /// How far a change is.
@@ -92,7 +79,7 @@ pub struct StayChangeResponse {
     /// The amount refunded to the guest.
     pub refundable: Money,
     /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
-    pub penalty: Option<Money>,
+    pub fee: Option<Money>,
     /// The discounts that lapse with the nights that are given up. They are deducted from the refund.
     pub discount_used: Option<Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
@@ -116,7 +103,7 @@ impl From<StayChange> for StayChangeResponse {
             total: money(quote.total),
             payable: money(change.payable),
             refundable: money(change.refund),
-            penalty: unless_zero(change.penalty),
+            fee: unless_zero(change.penalty),
             discount_used: unless_zero(change.discount_used),
             due_at_hotel: unless_zero(change.due_at_hotel),
             hold_expires_at: change.expires_at.map(Into::into),
@@ -149,14 +136,13 @@ impl Api {
         /// If true, nothing changes: the response shows the cost of the change
         #[oai(default)]
         dry_run: Parameter<bool>,
-        change: Json<ReservationChange>,
+        change: Body<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let ReservationChange { offer, penalty, keep_price } = change.0;
+        let ReservationChange { offer, fee, keep_price } = change.0;
         let quote = self.quote(reservation, &offer)?;
-        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let change = PreviewChange { reservation, quote, penalty, keep_price };
+        let change = PreviewChange { reservation, quote, penalty: fee, keep_price };
         if dry_run.0 {
             let call = caller.call();
             let change = self.0.call(&call, change).await?;
@@ -187,11 +173,10 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<ReservationStaysCreate>,
+        new: Body<ChosenOffers>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let ReservationStaysCreate { offer, stays } = new.0;
-        let (quote, guest_names) = self.0.open_offers(offer, stays)?;
+        let (quote, guest_names) = self.0.open_offers(new.0)?;
         let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
         let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
@@ -221,15 +206,13 @@ impl Api {
         /// If true, nothing changes: the response shows the cost
         #[oai(default)]
         dry_run: Parameter<bool>,
-        cancellation: OptionalJson<StayCancel>,
+        cancellation: OptionalBody<StayCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let stay = stay_id.parse().map_err(|_| problem(reservations::Refusal::NoSuchStay))?;
-        let StayCancel { penalty } = cancellation.0.unwrap_or_default();
-        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
         let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
-        let cancel = CancelRoom { reservation, expect, stay, penalty };
+        let cancel = CancelRoom { reservation, expect, stay, penalty: cancellation.0.fee };
         if dry_run.0 {
             let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
@@ -264,7 +247,7 @@ impl Api {
 
 impl Api {
     /// The quote of an offer: for a change of this reservation, or for a new one.
-    fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
+    pub(super) fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
         let quote = match self.0.offers.unpack(&use_cases::offers::CHANGE, offer) {
             Some(found) => (found.change_of == reservation).then_some(found.new_stay),
             None => self.0.offers.unpack(&use_cases::offers::NEW, offer),
@@ -272,7 +255,7 @@ impl Api {
         quote.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer for this reservation"))
     }
 
-    async fn response(
+    pub(super) async fn response(
         &self,
         caller: &SignedIn,
         reservation: reservations::Reservation,

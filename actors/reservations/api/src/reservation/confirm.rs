@@ -1,11 +1,12 @@
 //! Confirms a hold for which nothing is due now.
 
-use api_types::scope;
+use api_types::{OptionalBody, scope};
 use contracts::reservations::{Awaited, EmailCode, GetReservation, Reservation, UnpaidLimit};
-use edge::{ApiError, IfMatch, OptionalJson, Problem, SignedIn, WithETag, problem_types};
+use edge::{ApiError, IfMatch, Problem, SignedIn, WithETag, problem_types};
 use group::Failure;
+use input::{Code, Input, Shape};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
 
 use super::response::ReservationResponse;
 use crate::reservation::enquiries::with_enquiry_url;
@@ -13,16 +14,26 @@ use crate::{Shared, Tag, expected_version, problems};
 
 pub(crate) struct Api(pub Shared);
 
+struct SixDigits;
+
+input::text_form!(
+    SixDigits,
+    EmailCode,
+    Shape::line(6, 20),
+    Code::new("not-an-email-code"),
+    EmailCode(0),
+    |text| text.parse().ok().filter(|_| text.chars().count() <= 20)
+);
+
 /// The proof of a guest's email address, and the choice of a transfer.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReservationConfirm {
     /// The six digits that the guest was mailed.
-    #[oai(validator(min_length = 6, max_length = 20))]
-    email_code: Option<String>,
+    #[input(Option<SixDigits>)]
+    email_code: Option<EmailCode>,
     /// Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer. The reservation
     /// then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
-    #[oai(default)]
+    #[input(default)]
     by_transfer: bool,
 }
 
@@ -47,14 +58,11 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        proof: OptionalJson<ReservationConfirm>,
+        proof: OptionalBody<ReservationConfirm>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let by_transfer = proof.0.as_ref().is_some_and(|proof| proof.by_transfer);
-        let code =
-            proof.0.and_then(|proof| proof.email_code).map(|code| code.parse::<EmailCode>()).transpose();
-        let code = code.map_err(|why| ApiError::invalid("/email_code", why.to_string()))?;
+        let ReservationConfirm { email_code: code, by_transfer } = proof.0;
         let call = caller.call();
         let found = use_cases::confirmation::confirm(
             &self.0.client,
@@ -89,7 +97,7 @@ fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
         (Awaited::Payment, Some(UnpaidLimit::OfGuest)) => {
             required("The guest has too many unpaid rooms at this hotel. Pay the total now.")
         }
-        (Awaited::Payment, _) => required("Pay the amount `payment.now` of the reservation."),
+        (Awaited::Payment, _) => required("Pay the amount `payment.due_now` of the reservation."),
         (Awaited::Card, _) => required(
             "It needs a card as guarantee. Create a payment without an amount, which saves the card.",
         ),

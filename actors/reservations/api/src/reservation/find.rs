@@ -1,10 +1,12 @@
 //! Finds a booking for a guest who has its number.
 
+use api_types::Body;
 use contracts::reservations::BookingNumber;
-use contracts::users::check_email;
-use edge::{ApiError, Caller, ClientAddress, Json, NoContent};
+use domain::input::Email;
+use edge::{ApiError, Caller, ClientAddress, NoContent};
 use group::Call;
-use poem_openapi::{Object, OpenApi};
+use input::{Input, Text};
+use poem_openapi::OpenApi;
 use protocol::Slot;
 
 use crate::{Shared, Tag};
@@ -12,14 +14,13 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// The details by which a guest identifies a booking.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ReservationFind {
     /// The booking number: 8 letters and digits. Spaces, dashes and small letters are accepted.
-    #[oai(validator(min_length = 8, max_length = 20))]
+    #[input(Text<8, 20>)]
     booking_number: String,
     /// The mail address with which it was booked.
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(Email)]
     email: String,
 }
 
@@ -34,13 +35,12 @@ impl Api {
         &self,
         request: &poem::Request,
         caller: Caller,
-        sought: Json<ReservationFind>,
+        sought: Body<ReservationFind>,
     ) -> Result<NoContent, ApiError> {
         let ReservationFind { booking_number, email } = sought.0;
         let number: BookingNumber = booking_number.parse().map_err(|_| {
             ApiError::unprocessable("/booking_number", "not a booking number: check it again")
         })?;
-        check_email(email.trim()).map_err(|_| ApiError::invalid("/email", "not a valid email address"))?;
         self.0.attempts.mail(ClientAddress::of(request)).await?;
         let call = self.0.service_call().await?;
         // The key is not on the command that mails the link: a replayed response would show that there is a booking.

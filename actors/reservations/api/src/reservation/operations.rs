@@ -1,7 +1,6 @@
 //! Operations on reservations: create, read, change, cancel, and their documents.
 
-use api_types::details::{InvoiceAddress, arrival_time};
-use api_types::{Money, scope};
+use api_types::{Body, OptionalBody, Update, scope};
 use contracts::reservations::{
     Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
     ListReservations, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, UpdateReservation,
@@ -9,104 +8,24 @@ use contracts::reservations::{
 };
 use domain::{HotelId, ReservationId};
 use edge::{
-    ApiError, Caller, ClientAddress, Created, Cursor, IfMatch, Json, Limit, MergePatch, NoContent,
-    OptionalJson, Page, SignedIn, WithETag,
+    ApiError, Caller, ClientAddress, Created, Cursor, IfMatch, Json, Limit, NoContent, Page, SignedIn,
+    Unchecked, WithETag,
 };
 use group::{Call, Failure};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query as Parameter};
-use poem_openapi::types::MaybeUndefined;
-use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 use use_cases::booking::{self, NewBooking};
 use use_cases::congestion::Channel;
 
+use super::bodies::{ReservationCancel, ReservationCreate, ReservationUpdate, change_guest};
 use super::folio::Folio;
 use super::response::ReservationResponse;
-use super::stays::{self, StayCreate, StayUpdate};
 use crate::{ReservationStatus, Shared, Tag, expected_version, problem};
 use reservations::documents;
 use reservations::documents::ics;
 
 pub(crate) struct Api(pub Shared);
-
-/// A reservation to create.
-#[derive(Debug, Object)]
-struct ReservationCreate {
-    /// The sealed offer. Required without `stays`.
-    #[oai(validator(min_length = 10, max_length = 20000))]
-    offer: Option<String>,
-    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
-    #[oai(validator(min_items = 1, max_items = 10))]
-    stays: Option<Vec<StayCreate>>,
-    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
-    #[oai(validator(max_items = 20))]
-    extras: Option<Vec<api_types::ExtraChoice>>,
-    /// The guest.
-    guest: api_types::Guest,
-    /// Special requests of the guest.
-    #[oai(validator(max_length = 1000))]
-    requests: Option<String>,
-    /// Your own reference.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    reference: Option<String>,
-    /// When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
-    #[oai(validator(pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$", max_length = 5))]
-    arrival_time: Option<String>,
-    /// Who receives the invoice.
-    invoice_address: Option<InvoiceAddress>,
-    /// Your page to which the guest returns from the payment page at `payment.url`.
-    #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
-    return_url: Option<String>,
-}
-
-/// Changes to the guest's details. Absent fields are unchanged.
-#[derive(Debug, Object)]
-struct GuestUpdate {
-    /// First and last name.
-    #[oai(validator(min_length = 1, max_length = 120))]
-    name: Option<String>,
-    /// The mail address.
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: Option<String>,
-    /// The phone number, for the hotel; null removes it.
-    #[oai(nullable, validator(max_length = 32))]
-    phone: MaybeUndefined<String>,
-    /// The language of mails and documents, a tag of BCP 47 such as `ja`.
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
-    language: Option<String>,
-    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
-    #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
-    country: Option<String>,
-}
-
-/// Changes to a reservation. Absent fields are unchanged.
-#[derive(Debug, Object)]
-struct ReservationUpdate {
-    /// Changes to the guest's details.
-    guest: Option<GuestUpdate>,
-    /// Special requests; null removes them.
-    #[oai(nullable, validator(max_length = 1000))]
-    requests: MaybeUndefined<String>,
-    /// When the guest plans to arrive, in the hotel's time; null removes it.
-    #[oai(nullable, validator(pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$", max_length = 5))]
-    arrival_time: MaybeUndefined<String>,
-    /// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
-    /// after the stay too, and a simplified invoice is then replaced when the day closes.
-    #[oai(nullable)]
-    invoice_address: MaybeUndefined<InvoiceAddress>,
-    /// The names of the guests in these rooms. Other rooms are unchanged.
-    #[oai(validator(max_items = 50))]
-    stays: Option<Vec<StayUpdate>>,
-}
-
-/// How to cancel a reservation.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-struct ReservationCancel {
-    /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
-    /// guests and partners pay the fee that the policy sets.
-    penalty: Option<Money>,
-}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
 impl Api {
@@ -122,28 +41,25 @@ impl Api {
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        new: Json<ReservationCreate>,
+        new: Body<ReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let new = new.0;
-        let guest = new.guest.checked("/guest")?;
+        let api_types::Guest { name, email, phone, language } = new.guest;
         let details = GuestDetails {
-            language: guest.language.unwrap_or_default(),
-            arrival: new.arrival_time.as_deref().map(arrival_time).transpose()?,
-            invoice: new.invoice_address.map(InvoiceAddress::checked).transpose()?,
+            language: language.unwrap_or_default(),
+            arrival: new.arrival_time,
+            invoice: new.invoice_address,
             country: None,
         };
-        let guest = Guest { name: guest.name, email: Some(guest.email), phone: guest.phone };
-        let (quote, guest_names) = self.0.open_offers(new.offer, new.stays)?;
+        let (quote, guest_names) = self.0.open_offers(new.offers)?;
         let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
-        let requests = prose(new.requests, "/requests")?;
-        let reference = line(new.reference, "/reference")?;
         let call = caller.call().part(&quote.hotel.to_string());
         let address = (&self.0.visitor_limits, ClientAddress::of(request));
         let booking = NewBooking {
             quote: &quote,
-            guest,
-            requests,
-            reference,
+            guest: Guest { name, email: Some(email), phone },
+            requests: new.requests,
+            reference: new.reference,
             details,
             guest_names,
             return_url: new.return_url,
@@ -266,30 +182,32 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        change: MergePatch<ReservationUpdate>,
+        body: Unchecked<Update<ReservationUpdate>, true>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
-        let requests = match change.0.requests {
-            MaybeUndefined::Undefined => None,
-            MaybeUndefined::Null => Some(None),
-            MaybeUndefined::Value(requests) => Some(prose(Some(requests), "/requests")?),
-        };
+        let change = api_types::changes(&body)?;
         let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
-        // The changed fields are merged with the guest as read here, so no other change may happen in between.
+        let requests = body.sent("requests", change.requests);
         let mut details = DetailsChange {
-            language: change.0.guest.as_ref().and_then(|guest| guest.language.clone()),
-            country: change.0.guest.as_ref().and_then(|guest| guest.country.clone()).map(Some),
+            arrival: body.sent("arrival_time", change.arrival_time),
+            invoice: body.sent("invoice_address", change.invoice_address),
             ..DetailsChange::default()
         };
-        details.arrival = changed(change.0.arrival_time, |text| arrival_time(&text))?;
-        details.invoice = changed(change.0.invoice_address, InvoiceAddress::checked)?;
-        let guest_names = stays::guest_names(change.0.stays.unwrap_or_default())?;
-        let (guest, expect) = match change.0.guest {
+        let mut guest_names = Vec::new();
+        for (nth, stay) in change.stays.into_iter().enumerate() {
+            let number = api_types::stay_in_body(id, stay.values.id, &format!("/stays/{nth}/id"))?;
+            if stay.has("guest_name") {
+                guest_names.push((number, stay.values.guest_name));
+            }
+        }
+        let (guest, expect) = match body.sent("guest", change.guest) {
             None => (None, expected),
+            // The changed fields are merged with the guest as read here, so no other change may happen in between.
             Some(guest) => {
                 let found = self.0.call(&call, GetReservation { reservation: id }).await?;
-                (Some(merged(found.booker.guest, guest)?), Some(expected.unwrap_or(found.version)))
+                let guest = change_guest(&guest, found.booker.guest, &mut details);
+                (Some(guest), Some(expected.unwrap_or(found.version)))
             }
         };
         let changed = self
@@ -303,7 +221,7 @@ impl Api {
     ///
     /// A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
     /// `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
-    /// everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
+    /// everything is refunded unless it sets a `fee`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
     /// `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
     /// people need a recent sign-in if money is refunded.
     #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
@@ -313,13 +231,12 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        cancellation: OptionalJson<ReservationCancel>,
+        cancellation: OptionalBody<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
-        let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
-        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let penalty = cancellation.0.fee;
         let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
         Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
     }
@@ -503,50 +420,5 @@ fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
     match contracts::hotels_of(&token, scope::RESERVATIONS_READ.0)[..] {
         [hotel] => Ok(Some(hotel)),
         _ => Err(ApiError::invalid("/hotel_id", "required, because the access token names several hotels")),
-    }
-}
-
-fn merged(guest: Guest, change: GuestUpdate) -> Result<Guest, ApiError> {
-    let phone = match change.phone {
-        MaybeUndefined::Undefined => guest.phone,
-        MaybeUndefined::Null => None,
-        MaybeUndefined::Value(phone) => Some(phone),
-    };
-    let name = change.name.unwrap_or(guest.name);
-    let email = change.email.or(guest.email).unwrap_or_default();
-    let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
-    Ok(Guest { name: guest.name, email: Some(guest.email), phone: guest.phone })
-}
-
-/// A member of a `PATCH`: absent, null, or a new value.
-fn changed<T, U>(
-    member: MaybeUndefined<T>,
-    read: impl FnOnce(T) -> Result<U, ApiError>,
-) -> Result<Option<Option<U>>, ApiError> {
-    Ok(match member {
-        MaybeUndefined::Undefined => None,
-        MaybeUndefined::Null => Some(None),
-        MaybeUndefined::Value(value) => Some(Some(read(value)?)),
-    })
-}
-
-/// Text of several lines; `None` if it is empty.
-pub(crate) fn prose(text: Option<String>, pointer: &str) -> Result<Option<String>, ApiError> {
-    let text = text.map(|text| api_types::details::with_line_feeds(&text)).filter(|text| !text.is_empty());
-    match &text {
-        Some(text) if text.contains(|letter: char| letter.is_control() && letter != '\n') => {
-            Err(ApiError::invalid(pointer, "no control characters except line breaks"))
-        }
-        _ => Ok(text),
-    }
-}
-
-/// Text of one line; `None` if it is absent.
-pub(crate) fn line(text: Option<String>, pointer: &str) -> Result<Option<String>, ApiError> {
-    match text {
-        Some(text) if text.contains(char::is_control) || text.trim().is_empty() => {
-            Err(ApiError::invalid(pointer, "one line of text"))
-        }
-        text => Ok(text.map(|text| text.trim().to_owned())),
     }
 }

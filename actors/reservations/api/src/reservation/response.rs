@@ -1,9 +1,10 @@
 //! Offers and reservations in responses.
 
-use api_types::details::InvoiceAddress;
-use api_types::{Balance, BookedExtra, Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
-use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Reservation};
-use domain::{Date, ReservationId, RoomTypeId};
+use api_types::{
+    Balance, BookedExtra, Money, Nightly, ReservationGuest, Schema, Tax, TaxAtHotel, TimelineEntry,
+};
+use contracts::reservations::{self, BookingNumber, ChangeOffer, InvoiceAddress, Offer, Quote, Reservation};
+use domain::{Date, ReservationId, RoomTypeId, StayId};
 use poem_openapi::Object;
 use protocol::Timestamp;
 use token::Seal;
@@ -139,8 +140,10 @@ fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
 #[derive(Debug, Clone, Object)]
 #[oai(rename = "ReservationRefund")]
 pub struct RefundResponse {
-    /// The sum of the refunds with this `status`.
-    pub amount: Money,
+    /// The sum of the refunds with this `status`, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    pub currency: String,
     /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
     /// payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
     pub status: String,
@@ -153,8 +156,10 @@ pub struct RefundResponse {
 pub struct UnexplainedRefund {
     /// The payment.
     pub payment_id: String,
-    /// The part.
-    pub amount: Money,
+    /// The part, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    pub currency: String,
 }
 
 /// Who cancelled a reservation.
@@ -166,22 +171,6 @@ pub enum CancelledBy {
     Partner,
 }
 
-/// The guest of a reservation.
-#[derive(Clone, Object)]
-#[oai(skip_serializing_if_is_none)]
-pub struct ReservationGuest {
-    /// The full name.
-    pub name: String,
-    /// The email address. Absent if staff booked for a guest without one, and after an erasure.
-    pub email: Option<String>,
-    /// The phone number, with country code.
-    pub phone: Option<String>,
-    /// The language of mails and documents, a tag of BCP 47.
-    pub language: Option<String>,
-    /// The country of residence, if it is known.
-    pub country: Option<String>,
-}
-
 /// A reservation.
 #[derive(Clone, Object)]
 #[oai(rename = "Reservation", skip_serializing_if_is_none)]
@@ -190,6 +179,8 @@ pub struct ReservationResponse {
     pub id: String,
     /// The booking number that the guest has, short enough to be said over the phone.
     pub booking_number: String,
+    /// Whether it was made with a test bank, or at a demo hotel.
+    pub test: bool,
     /// The status.
     pub status: ReservationStatus,
     /// The hotel.
@@ -223,7 +214,7 @@ pub struct ReservationResponse {
     /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     pub arrival_time: Option<String>,
     /// Who receives the invoice.
-    pub invoice_address: Option<InvoiceAddress>,
+    pub invoice_address: Option<Schema<InvoiceAddress>>,
     /// The meals in the price, as they were offered. Absent if the hotel did not state them.
     pub meal_plan: Option<api_types::MealPlan>,
     /// One for each room, and for each that was cancelled alone.
@@ -274,7 +265,7 @@ pub struct ReservationResponse {
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     pub cancelled_by: Option<CancelledBy>,
     /// The fee of a cancellation, a no-show or an early departure.
-    pub penalty: Option<Money>,
+    pub fee: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
     /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     pub departed_on: Option<edge::Date>,
@@ -296,12 +287,19 @@ pub struct ReservationResponse {
     /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
     pub day_use: Option<bool>,
     /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
-    pub warnings: Option<Vec<Warning>>,
+    pub warnings: Option<Vec<ReservationWarning>>,
 }
 
 /// A circumstance that did not prevent a request.
+#[derive(Debug, Clone, Copy, Object)]
+pub struct ReservationWarning {
+    /// Its kind.
+    pub code: Warning,
+}
+
+/// The kind of a warning.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case", rename = "ReservationWarning")]
+#[oai(rename_all = "snake_case", rename = "ReservationWarningCode")]
 pub enum Warning {
     NoRoom,
     RoomOccupied,
@@ -314,7 +312,8 @@ pub enum Warning {
 
 impl ReservationResponse {
     pub(crate) fn with_warnings(self, warnings: impl IntoIterator<Item = Warning>) -> Self {
-        Self { warnings: Some(Vec::from_iter(warnings)).filter(|warnings| !warnings.is_empty()), ..self }
+        let warnings: Vec<_> = warnings.into_iter().map(|code| ReservationWarning { code }).collect();
+        Self { warnings: Some(warnings).filter(|warnings| !warnings.is_empty()), ..self }
     }
 
     pub(crate) fn new(reservation: Reservation, now: Timestamp, is_staff: bool) -> Self {
@@ -325,7 +324,7 @@ impl ReservationResponse {
             _ => 0,
         };
         let totals = reservation.totals();
-        let penalty = reservation.penalty();
+        let fee = reservation.penalty();
         let refund = reservation.refund();
         let payment_id =
             reservation.dues.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
@@ -346,21 +345,25 @@ impl ReservationResponse {
             if is_staff { reservation.payouts().map(|(_, amount)| amount).sum() } else { 0 };
         let unexplained = |payment: &reservations::ReceivedPayment| UnexplainedRefund {
             payment_id: payment.id.to_string(),
-            amount: Money::new(payment.unexplained, quote.currency),
+            amount: payment.unexplained,
+            currency: quote.currency.to_string(),
         };
         let waiting = reservation.accepted_payments().filter(|payment| is_staff && payment.unexplained > 0);
         let unexplained_refunds: Vec<_> = waiting.map(unexplained).collect();
         let (id, created_at) = (reservation.id, reservation.created_at());
+        let test = reservation.origin.is_test();
         let contracts::reservations::Booker { guest, details, .. } = reservation.booker;
         let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
-            amount: money(refund.amount),
+            amount: refund.amount,
+            currency: quote.currency.to_string(),
             status: refund.status.as_str().to_owned(),
             total: money(refund_total),
         });
         Self {
             id: id.to_string(),
             booking_number: BookingNumber::from(id).to_string(),
+            test,
             status: status.into(),
             hotel_id: quote.hotel.to_string(),
             room_type_id: quote.room_type.to_string(),
@@ -408,7 +411,7 @@ impl ReservationResponse {
             refund_if_cancelled_now,
             fee_if_cancelled_now: money(fee_now),
             cancelled_by,
-            penalty: Some(money(penalty)).filter(|penalty| penalty.amount > 0),
+            fee: (fee > 0).then(|| money(fee)),
             departed_on,
             refund,
             change,
@@ -416,7 +419,7 @@ impl ReservationResponse {
                 .timeline
                 .iter()
                 .map(|entry| TimelineEntry {
-                    stay_id: entry.stay.map(|stay| stay.to_string()),
+                    stay_id: entry.stay.map(|stay| StayId::new(id, stay).to_string()),
                     ..TimelineEntry::new(entry.at, entry.event.as_str())
                 })
                 .collect(),

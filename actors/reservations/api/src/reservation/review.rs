@@ -1,34 +1,16 @@
 //! The guest's review of a stay.
 
-use api_types::{Review, scope};
+use api_types::{Body, Review, scope};
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
 use edge::{ApiError, IfMatch, Json, NoContent, SignedIn};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
 
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
-
-/// A review as the guest writes it.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-struct ReviewCreate {
-    /// How the guest rates the stay, from 1 to 10.
-    #[oai(validator(minimum(value = "1"), maximum(value = "10")))]
-    rating: u8,
-    /// The title.
-    #[oai(validator(max_length = 100))]
-    title: Option<String>,
-    /// The text.
-    #[oai(validator(max_length = 3000))]
-    text: Option<String>,
-    /// The name under which it is published.
-    #[oai(validator(min_length = 1, max_length = 60))]
-    author: String,
-}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
 impl Api {
@@ -43,19 +25,11 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        review: Json<ReviewCreate>,
+        review: Body<ReviewText>,
     ) -> Result<NoContent, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let ReviewCreate { rating, title, text, author } = review.0;
-        let trimmed = |text: String| text.trim().to_owned();
-        let content = ReviewText {
-            rating,
-            title: title.map(trimmed).unwrap_or_default(),
-            text: text.map(trimmed).unwrap_or_default(),
-            author: trimmed(author),
-        };
-        self.0.call(&caller.call(), ReviewStay { reservation, content, expect }).await?;
+        self.0.call(&caller.call(), ReviewStay { reservation, content: review.0, expect }).await?;
         Ok(NoContent)
     }
 

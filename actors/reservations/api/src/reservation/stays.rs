@@ -1,11 +1,14 @@
 //! The rooms of a reservation or an offer, one by one.
 
 use api_types::Money;
-use contracts::reservations::{self as contract, Night, Quote, Reservation, Stay, StayState};
+use contracts::reservations::{
+    self as contract, ExtraChoice, GuestName, Night, PARTS_MAX, Quote, Reservation, Stay, StayState,
+};
+use domain::StayId;
 use edge::ApiError;
+use input::{Faults, Input, List, Text};
 use poem_openapi::{Enum, Object};
 
-use super::operations::line;
 use crate::Shared;
 
 /// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
@@ -24,7 +27,7 @@ pub enum StayStatus {
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ReservationStay {
-    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+    /// `sty_…`. A change keeps the ids of the rooms that it keeps.
     pub id: String,
     /// Its own status. That of the reservation follows from those of its stays.
     pub status: StayStatus,
@@ -85,7 +88,7 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
             .iter()
             .filter(|night| night.date < check_out && reservation.stay(stay.number).is_some());
         ReservationStay {
-            id: stay.number.to_string(),
+            id: StayId::new(reservation.id, stay.number).to_string(),
             status: status.into(),
             check_in: api_types::date(stay.check_in()),
             check_out: api_types::date(check_out),
@@ -137,67 +140,55 @@ impl From<&Quote> for OfferPart {
     }
 }
 
+/// The extras of a new reservation.
+pub(crate) type Extras = List<ExtraChoice, 0, 20>;
+type SealedOffer = Text<10, 20_000>;
+
+/// The rooms to book.
+#[derive(Input)]
+#[input(name = "ReservationStaysCreate", check = Self::check_one)]
+pub(crate) struct ChosenOffers {
+    /// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
+    #[input(Option<SealedOffer>)]
+    offer: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
+    #[input(Option<List<StayCreate, 1, PARTS_MAX>>)]
+    stays: Option<Vec<StayCreate>>,
+}
+
+impl ChosenOffers {
+    fn check_one(&self, faults: &mut Faults) {
+        faults.require_one_of(&[("offer", self.offer.is_some()), ("stays", self.stays.is_some())]);
+    }
+}
+
 /// An offer to book together with others.
-#[derive(Debug, Object)]
-pub(crate) struct StayCreate {
+#[derive(Input)]
+struct StayCreate {
     /// The sealed offer.
-    #[oai(validator(min_length = 10, max_length = 20000))]
+    #[input(SealedOffer)]
     offer: String,
     /// Who sleeps in its room, or in the first of its rooms.
-    #[oai(validator(min_length = 1, max_length = 120))]
+    #[input(Option<GuestName>)]
     guest_name: Option<String>,
-}
-
-/// A change to one room.
-#[derive(Debug, Object)]
-pub(crate) struct StayUpdate {
-    /// The id of the stay.
-    #[oai(validator(min_length = 1, max_length = 5))]
-    id: String,
-    /// Who sleeps there. Without it, the name is removed.
-    #[oai(validator(min_length = 1, max_length = 120))]
-    guest_name: Option<String>,
-}
-
-/// Reads the id of a stay.
-pub(crate) fn number(id: &str, pointer: &str) -> Result<u16, ApiError> {
-    id.parse().map_err(|_| ApiError::invalid(pointer, "not the id of a stay"))
-}
-
-/// [`UpdateReservation::guest_names`](contracts::reservations::UpdateReservation::guest_names).
-pub(crate) fn guest_names(stays: Vec<StayUpdate>) -> Result<Vec<(u16, Option<String>)>, ApiError> {
-    let read = |(nth, stay): (usize, StayUpdate)| {
-        Ok((
-            number(&stay.id, &format!("/stays/{nth}/id"))?,
-            line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?,
-        ))
-    };
-    stays.into_iter().enumerate().map(read).collect()
 }
 
 impl Shared {
-    /// Opens the members `offer` and `stays` of a new reservation. Returns one quote, and the name for each of its rooms.
-    pub(crate) fn open_offers(
-        &self,
-        offer: Option<String>,
-        stays: Option<Vec<StayCreate>>,
-    ) -> Result<(Quote, Vec<Option<String>>), ApiError> {
+    /// Returns one quote, and the name for each of its rooms.
+    pub(crate) fn open_offers(&self, chosen: ChosenOffers) -> Result<(Quote, Vec<Option<String>>), ApiError> {
         let open = |offer: &str, pointer: &str| {
             self.offers
                 .unpack(&use_cases::offers::NEW, offer)
                 .ok_or_else(|| ApiError::invalid(pointer, "not a valid offer"))
         };
-        let stays = match (offer, stays) {
-            (Some(offer), None) => return Ok((open(&offer, "/offer")?, Vec::new())),
-            (None, Some(stays)) => stays,
-            (None, None) => return Err(ApiError::invalid("/offer", "required without `stays`")),
-            (Some(_), Some(_)) => return Err(ApiError::invalid("/stays", "not together with `offer`")),
-        };
+        if let Some(offer) = chosen.offer {
+            return Ok((open(&offer, "/offer")?, Vec::new()));
+        }
         let mut quotes = Vec::new();
         let mut names = Vec::new();
-        for (nth, stay) in stays.into_iter().enumerate() {
+        for (nth, stay) in chosen.stays.into_iter().flatten().enumerate() {
             let quote = open(&stay.offer, &format!("/stays/{nth}/offer"))?;
-            names.push(line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?);
+            names.push(stay.guest_name);
             names.extend((1..quote.rooms).map(|_| None));
             quotes.push(quote);
         }

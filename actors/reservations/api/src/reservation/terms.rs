@@ -13,7 +13,7 @@ pub struct CancellationTerms {
     #[oai(nullable)]
     pub free_until: Option<edge::Instant>,
     /// The cancellation fee after that.
-    pub penalty: Money,
+    pub fee: Money,
     /// Higher fees that begin later, the earliest first. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
     pub steps: Option<Vec<CancellationStep>>,
@@ -27,7 +27,7 @@ pub struct CancellationStep {
     /// The fee applies after this instant.
     pub begins_at: edge::Instant,
     /// The fee for all rooms.
-    pub penalty: Money,
+    pub fee: Money,
 }
 
 impl From<&Quote> for CancellationTerms {
@@ -35,11 +35,11 @@ impl From<&Quote> for CancellationTerms {
         let fees = quote.fee_steps();
         let money = |amount| Money::new(amount, quote.currency);
         let later = fees.iter().skip(1).filter_map(|fee| {
-            Some(CancellationStep { begins_at: fee.after?.into(), penalty: money(fee.amount) })
+            Some(CancellationStep { begins_at: fee.after?.into(), fee: money(fee.amount) })
         });
         Self {
             free_until: fees.first().map_or(quote.policy.free_until, |fee| fee.after).map(Into::into),
-            penalty: money(fees.first().map_or(0, |fee| fee.amount)),
+            fee: money(fees.first().map_or(0, |fee| fee.amount)),
             steps: (fees.len() > 1).then(|| later.collect()),
             cancellable_until: quote.policy.guest_until.into(),
         }
@@ -53,10 +53,10 @@ pub struct OfferPayment {
     /// What confirms the booking; for different rooms, the most that one of them asks for.
     pub due: PaymentDue,
     /// The amount that confirms the booking.
-    pub now: Money,
+    pub due_now: Money,
     /// The later charges of the saved card. Omitted if there are none.
     pub later: Option<Vec<ScheduledCharge>>,
-    /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+    /// Present if `due_now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
     /// `by_transfer`.
     pub transfer_days: Option<u8>,
     /// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
@@ -68,14 +68,18 @@ pub struct OfferPayment {
 pub struct ScheduledCharge {
     /// When it is due.
     pub at: edge::Instant,
-    /// The amount.
-    pub amount: Money,
+    /// The amount, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    pub currency: String,
 }
 
 fn later(charges: &[reservations::ScheduledCharge], currency: Currency) -> Option<Vec<ScheduledCharge>> {
-    let charges = charges
-        .iter()
-        .map(|charge| ScheduledCharge { at: charge.at.into(), amount: Money::new(charge.amount, currency) });
+    let charges = charges.iter().map(|charge| ScheduledCharge {
+        at: charge.at.into(),
+        amount: charge.amount,
+        currency: currency.to_string(),
+    });
     Some(charges.collect::<Vec<_>>()).filter(|charges| !charges.is_empty())
 }
 
@@ -83,7 +87,7 @@ impl From<&Quote> for OfferPayment {
     fn from(quote: &Quote) -> Self {
         Self {
             due: quote.payment.due.into(),
-            now: Money::new(quote.due_now(), quote.currency),
+            due_now: Money::new(quote.due_now(), quote.currency),
             later: later(&quote.scheduled_charges(), quote.currency),
             transfer_days: quote.payment.transfer.map(|transfer| transfer.days),
             by_transfer: quote.payment.needs_transfer().then_some(true),
@@ -98,7 +102,7 @@ pub struct ReservationPayment {
     /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
     pub due: PaymentDue,
     /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
-    pub now: Money,
+    pub due_now: Money,
     /// The later charges of the saved card. Omitted if there are none.
     pub later: Option<Vec<ScheduledCharge>>,
     /// The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
@@ -110,8 +114,8 @@ pub struct ReservationPayment {
     /// The saved card, masked: `Visa •••• 4242`.
     pub card: Option<String>,
     /// Present while a payment link that the guest was mailed is unpaid.
-    pub request: Option<PaymentRequest>,
-    /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+    pub open_request: Option<PaymentRequest>,
+    /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `due_now`.
     pub deposit: Option<UnpaidDeposit>,
 }
 
@@ -119,8 +123,10 @@ pub struct ReservationPayment {
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct UnpaidDeposit {
-    /// The part that is still unpaid.
-    pub amount: Money,
+    /// The part that is still unpaid, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    pub currency: String,
     /// The last day to pay.
     pub due_on: edge::Date,
     /// The reference for the transfer: the booking number.
@@ -138,7 +144,8 @@ impl UnpaidDeposit {
         let due_on = reservation.deposit_due_on()?;
         let account = reservation.transfer_account();
         Some(Self {
-            amount: Money::new(reservation.deposit_due(), reservation.currency),
+            amount: reservation.deposit_due(),
+            currency: reservation.currency.to_string(),
             due_on: api_types::date(due_on),
             reference: BookingNumber::from(reservation.id).to_string(),
             account_holder: account.map(|account| account.holder.clone()),
@@ -161,8 +168,10 @@ pub enum HoldStep {
 /// An amount that the guest was asked to pay.
 #[derive(Debug, Clone, Object)]
 pub struct PaymentRequest {
-    /// The part that is still unpaid.
-    pub amount: Money,
+    /// The part that is still unpaid, in minor units.
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    pub currency: String,
     /// When the link was mailed.
     pub at: edge::Instant,
     /// Why it was mailed.
@@ -187,14 +196,15 @@ impl ReservationPayment {
         let is_held = reservation.status() == Status::Held;
         Self {
             due: reservation.parts.iter().map(|part| part.payment.due).min().unwrap_or_default().into(),
-            now: money(if is_held { reservation.due_now() } else { reservation.overdue_at(now) }),
+            due_now: money(if is_held { reservation.due_now() } else { reservation.overdue_at(now) }),
             later: later(&reservation.scheduled_charges(now), reservation.currency),
             awaits: reservation.awaited().map(HoldStep::from),
             url: None,
             deposit: UnpaidDeposit::of(reservation),
             card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
-            request: reservation.payment_request().map(|request| PaymentRequest {
-                amount: money(request.amount),
+            open_request: reservation.payment_request().map(|request| PaymentRequest {
+                amount: request.amount,
+                currency: reservation.currency.to_string(),
                 at: request.at.into(),
                 reason: request.reason.into(),
             }),

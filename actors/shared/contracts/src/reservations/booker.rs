@@ -1,5 +1,7 @@
 //! The person for whom a reservation is made.
 
+use domain::input::{Email, Phone};
+use input::{Input, Lines, Text};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -52,15 +54,24 @@ pub enum GuestDetail {
     Registration(u16),
 }
 
+/// The name of a guest.
+pub type GuestName = Text<1, { crate::NAME_CHARS_MAX }>;
+/// The special requests of a guest.
+pub type Requests = Lines<0, 1_000>;
+
 /// The guest who stays.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct Guest {
-    /// 1 to 120 characters.
+    /// The full name.
+    #[input(GuestName)]
     #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]
     pub name: String,
-    /// Receives the confirmation. Staff and portals can book without one.
+    /// The email address, which receives the confirmation. Without one, no mails are sent.
+    #[input(Option<Email>)]
     #[serde(serialize_with = "protocol::disclosure::email")]
     pub email: Option<String>,
+    /// The phone number, with country code.
+    #[input(Option<Phone>)]
     #[serde(serialize_with = "protocol::disclosure::phone")]
     pub phone: Option<String>,
 }

@@ -2,16 +2,20 @@
 
 use domain::party::persons;
 use domain::{BookedExtra, Date, Extra, ExtraId, ExtraUnit, TaxAmount};
+use input::{Input, Int};
 use serde::{Deserialize, Serialize};
 
 use super::compulsory::in_order;
 use super::{InvalidField, Quote};
 
-/// An extra that a guest wants.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// An extra to book.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct ExtraChoice {
+    /// One of the hotel's `extras`. A compulsory one is ignored.
+    #[input(name = "extra_id")]
     pub extra: ExtraId,
-    /// The number of items or persons; 0 is none. `None`: one item, or all guests who are not infants.
+    /// The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
+    #[input(Option<Int<0, 1_000>>)]
     pub quantity: Option<u32>,
 }
 

@@ -35,6 +35,7 @@ pub enum InvalidField {
         paid: i64,
     },
     NegativePrice,
+    ZeroPrice,
     NightsBackwards,
     TooManyNights { max: u32 },
     NightOutOfRange,
@@ -212,10 +213,11 @@ impl InvalidField {
             | Self::FeeOfHold
             | Self::FeeAboveDifference { .. }
             | Self::FeeIncrement { .. }
-            | Self::FeeRange { .. } => "penalty",
-            Self::FeeCurrency { .. } => "penalty/currency",
+            | Self::FeeRange { .. } => "fee",
+            Self::FeeCurrency { .. } => "fee/currency",
             Self::KeepPrice => "keep_price",
             Self::NegativePrice => "prices",
+            Self::ZeroPrice => "allow_zero_price",
             Self::NightsBackwards | Self::TooManyNights { .. } | Self::NightOutOfRange => "to",
             Self::TooManyHotels { .. } => "hotels",
             Self::HotelId => "id",
@@ -231,13 +233,15 @@ impl InvalidField {
             Self::NothingToWaive => "exempt_persons",
             Self::WaiverStay => "stay_id",
             Self::AmountCurrency { .. } => "amount/currency",
-            Self::LineNotMovable { .. } | Self::LineInvoiced { .. } | Self::DiscountLine { .. } => "lines",
+            Self::LineNotMovable { .. } | Self::LineInvoiced { .. } | Self::DiscountLine { .. } => {
+                "line_numbers"
+            }
             Self::UnknownPayer | Self::PayerIsCompany | Self::DiscountPayer | Self::WriteOffOfCompany => {
                 "payer"
             }
             Self::ReturnUrl => "return_url",
             Self::UnknownCancellationPolicy => "cancellation_policy",
-            Self::UnknownPaymentTerms | Self::PaymentTermsAtHotel => "payment_terms",
+            Self::UnknownPaymentTerms | Self::PaymentTermsAtHotel => "payment_terms_name",
             Self::DepositDate | Self::NoUnpaidDeposit => "deposit_due_on",
             Self::OptionDate | Self::OptionPaid | Self::NotAnOption => "option_until",
             Self::NoTransfer => "by_transfer",
@@ -277,9 +281,9 @@ impl InvalidField {
             Self::TooManyReservations { .. } => "items",
             Self::Line { of, .. } | Self::CountryOf { of } => of.pointer(),
             Self::InvoiceLine { .. } | Self::TooManyInvoiceLines { .. } | Self::TooManyInvoices { .. } => {
-                "lines"
+                "line_numbers"
             }
-            Self::InvoicePaid { .. } => "paid",
+            Self::InvoicePaid { .. } => "prepaid_amount",
             Self::InvoiceChanged | Self::InvoiceOutOfOrder | Self::InvoiceWithoutReservation => "original",
             Self::RegisteredGuests { .. } | Self::BirthDate | Self::RegisterLacks { .. } => "people",
             Self::DayUse => "day_use",
@@ -292,7 +296,7 @@ impl InvalidField {
             Self::OutsideBlock => "check_in",
             Self::OfferOfOtherBlock | Self::TooManyBlockRooms { .. } => "offer",
             Self::BlockName { .. } | Self::AlreadyInBlock => "name",
-            Self::BlockRooms { .. } | Self::BlockRatePlan => "rooms",
+            Self::BlockRooms { .. } | Self::BlockRatePlan => "allotments",
             Self::BlockHasPickUps => "status",
             Self::CutOff => "cut_off",
             Self::NoOrganiser => "company_pays",

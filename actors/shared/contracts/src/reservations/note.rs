@@ -9,10 +9,11 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 /// The most notes of a reservation, and of a guest.
 pub const NOTES_MAX: usize = 100;
 
-/// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing.
+/// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing. The reply is its position in
+/// [`ListNotes`], which never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
-    reply = (),
+    reply = u32,
     route = Route::Slot(self.reservation.slot()),
     access = crate::any_of!(DESK_WRITE),
 )]

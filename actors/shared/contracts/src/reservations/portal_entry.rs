@@ -1,22 +1,28 @@
 //! A portal's booking that staff enters by hand.
 
 use domain::{Money, ReservationId};
+use input::{Input, Text};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Source};
 
-/// The portal of a booking and its number there. A later message or file with both finds the reservation.
+/// The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the reservation.
 ///
-/// The amounts count as corrections by staff: they stand until the portal states its own. Changing one needs `refunds:write`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The amounts count as corrections by staff: they stand until the portal states its own.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "ReservationPortalCreate")]
 pub struct PortalEntry {
-    /// In any of its [spellings](super::channel_booking::booking_key).
+    /// The name of the portal, which becomes the reservation's `source`. `Booking.com` and `booking` are the same.
+    #[input(Text<1, { super::EXTERNAL_ID_CHARS_MAX }>)]
     pub channel: String,
+    /// The booking's number at the portal. It is also the reservation's `reference`, unless that has its own.
+    #[input(Text<1, { super::EXTERNAL_ID_CHARS_MAX }>, name = "external_id")]
     pub id: String,
-    /// `None` keeps the present amount.
+    /// The portal's commission. By default it is unchanged, or 0. Another amount needs `refunds:write`.
     pub commission: Option<Money>,
-    /// The part of the rooms' price that the guest pays to the portal. `None` keeps the present amount.
+    /// The part of the rooms' price that the guest pays to the portal. By default it is unchanged, or 0. Another amount needs
+    /// `refunds:write`.
     pub collected: Option<Money>,
 }
 

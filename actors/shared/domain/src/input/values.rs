@@ -3,13 +3,16 @@
 use input::{Code, Faults, Input, Int, Money, Shape, Text, TextKind, Value, integer, text_form};
 use protocol::Timestamp;
 
-use crate::{Colour, Currency, Date, Percent, TimeOfDay, phone};
+use crate::{Colour, Currency, Date, Percent, TimeOfDay, email, phone};
+
+/// The greatest amount of an input, in minor units.
+pub const AMOUNT_MAX: i64 = 1_000_000_000_000;
 
 /// A price in minor units.
-pub type Amount = Money<0, 1_000_000_000_000>;
+pub type Amount = Money<0, AMOUNT_MAX>;
 
 /// An amount that is charged, paid or refunded, in minor units. Sums of such amounts do not overflow.
-pub type PositiveAmount = Money<1, 1_000_000_000_000>;
+pub type PositiveAmount = Money<1, AMOUNT_MAX>;
 
 /// The name of a room type, a rate plan, an extra, a season or terms.
 pub type Name = Text<1, 80>;
@@ -59,7 +62,8 @@ strings! {
         |name| jiff::tz::TimeZone::get(name).is_ok().then(|| name.to_owned());
     /// A number with its country code.
     Phone: Shape::text(TextKind::Phone, 0, phone::CHARS_MAX), Code::new("not-a-phone-number"), phone::parse;
-    Email: Shape::text(TextKind::Email, 3, 254), Code::new("not-an-email-address"), email;
+    Email: Shape::text(TextKind::Email, 3, email::BYTES_MAX), Code::new("not-an-email-address"),
+        |text| email::is_valid(text).then(|| text.to_owned());
     PhotoUrl: Shape::text(TextKind::Url, 9, 500), Code::new("not-a-photo-url"), |text| {
         (text.len() <= 500 && text.starts_with("https://") && !text.contains(char::is_whitespace))
             .then(|| text.to_owned())
@@ -71,6 +75,9 @@ strings! {
         (text.chars().count() <= 64 && !text.contains(char::is_control) && crate::slug(text) == text)
             .then(|| text.to_owned())
     };
+    /// The [code](crate::HotelMethod::as_str) of a payment method. The hotel may not have that method.
+    MethodCode: Shape::matching("^[a-z][a-z0-9_]+$", 2, 20), Code::new("not-a-payment-method"),
+        |code| crate::payment_method::is_code(code).then(|| code.to_owned());
     /// Read in capitals.
     PromotionCode: Shape::line(3, 30), Code::new("not-a-promotion-code"),
         |text| made_of(&text.to_uppercase(), 3..=30, "-_");
@@ -91,15 +98,6 @@ fn tax_number(text: &str) -> Option<String> {
     let digits_min = if text.starts_with("RO") { 2 } else { 5 };
     let digits = text.chars().filter(|letter| letter.is_numeric()).count();
     made_of(text, 0..=30, " -./").filter(|_| digits >= digits_min)
-}
-
-/// Exactly one `@`, text on both sides, and no characters that could inject mail headers. The mail server checks the rest.
-/// A masked address is refused, so that it never replaces the real one.
-fn email(text: &str) -> Option<String> {
-    let forbidden = |letter: char| letter.is_whitespace() || letter.is_control() || "<>,;\"".contains(letter);
-    let (name, host) = text.split_once('@').filter(|_| text.len() <= 254 && !text.contains(forbidden))?;
-    let is_valid = !name.is_empty() && host.contains('.') && !host.contains('@') && !host.ends_with('.');
-    (is_valid && !protocol::disclosure::is_masked(text)).then(|| text.to_owned())
 }
 
 text_form!(

@@ -1,5 +1,6 @@
 # Only staff and developers see these.
 
+not-base64 = must be a file in base 64
 photo-file-too-large = must be at most { $max } MB
 photo-file-format = must be a JPEG, PNG or WebP file
 photo-file-damaged = is damaged or incomplete: save it again as JPEG
@@ -11,6 +12,7 @@ photo-too-detailed = is too detailed to store: use a smaller one
 not-a-text = must be a string
 not-a-boolean = must be a boolean
 not-a-list = must be an array
+not-a-payment-method = must be the code of a payment method, such as cash
 not-an-object = must be an object
 not-a-choice = must be one of { $values }
 not-an-event-type = must be an event type, such as `reservation.confirmed`
@@ -18,7 +20,10 @@ not-an-id = must be an id that begins with `{ $prefix }`
 one-of = one of { $members } is required
 not-with = not together with `{ $member }`
 only-with = only with `{ $member }`
+amount-or-percent = either an amount or a percentage is required
+percent-zero = must be above 0
 not-an-instant = must be an instant of the form 2026-11-23T15:00:00Z
+not-an-email-code = must be the six digits that the guest was mailed
 null = must not be null: omit it to leave it unchanged
 unknown-member = not a known field
 unknown-members = a member is not a known field
@@ -48,3 +53,5 @@ rooming-list-room-type = The hotel has no room type with this name.
 rooming-list-adults = The adults must be a number, from 1.
 rooming-list-children = The children must be a number.
 rooming-list-requests = The requests have more than 1,000 characters.
+no-scopes = must have at least one permission
+not-for-hotel-clients = has a permission that a hotel’s client cannot have

@@ -1,11 +1,10 @@
 //! Changes by staff: the guest's details, notes and emails.
 
 use contracts::reservations::{
-    AddNote, DetailsChange, Guest, NOTE_CHARS_MAX, Reservation, SendLink, UpdateReservation,
+    AddNote, DetailsChange, Guest, NOTE_CHARS_MAX, Requests, Reservation, SendLink, UpdateReservation,
 };
-use contracts::users::NAME_CHARS_MAX;
-use domain::input::{Country, Email, Phone};
-use input::{Input, Lines, Text};
+use domain::input::Country;
+use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -17,15 +16,11 @@ use crate::parts::registration::countries;
 
 #[derive(Clone, Input)]
 struct Contact {
-    #[input(Text<1, NAME_CHARS_MAX>)]
-    name: String,
-    #[input(Option<Phone>)]
-    phone: Option<String>,
-    #[input(Option<Email>)]
-    email: Option<String>,
+    #[input(flatten)]
+    guest: Guest,
     #[input(Option<Country>)]
     country: Option<String>,
-    #[input(Option<Lines<0, 1_000>>)]
+    #[input(Option<Requests>)]
     requests: Option<String>,
 }
 
@@ -45,19 +40,19 @@ pub(in crate::desk) async fn change_guest(
     let opened = Opened::of(&mut context).await?;
     let Opened { desk, reservation } = &opened;
     let link = opened.link(&context, &fields)?;
-    let Guest { name, email, phone } = reservation.booker.guest.clone();
+    let guest = reservation.booker.guest.clone();
     let country = reservation.booker.details.country.clone();
     let requests = reservation.booker.requests.clone();
-    let mut form = Form::showing(&context, Contact { name, phone, email, country, requests });
+    let mut form = Form::showing(&context, Contact { guest, country, requests });
     form.offer("/country", countries(context.locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     // The version of the reservation would also change with each payment.
     let stored = form.snapshot();
-    if let Some(Contact { name, phone, email, country, requests }) = form.submitted(&context, &fields)?
+    if let Some(Contact { guest, country, requests }) = form.submitted(&context, &fields)?
         && form.is_based_on(&stored)
     {
-        let email = email.as_deref().map(domain::email::readable);
+        let email = guest.email.as_deref().map(domain::email::readable);
         let command = UpdateReservation {
-            guest: Some(Guest { name, email, phone }),
+            guest: Some(Guest { email, ..guest }),
             requests: Some(requests),
             details: DetailsChange { country: Some(country), ..DetailsChange::default() },
             ..UpdateReservation::new(reservation.id)
@@ -87,7 +82,7 @@ pub(in crate::desk) async fn add_note(
     let opened = Opened::of(&mut context).await?;
     let command = AddNote { reservation: opened.reservation.id, text: note, expect: None };
     let added = context.client().call(&opened.desk.call, command).await;
-    opened.show_result(context, added.map(|()| String::new()), "")
+    opened.show_result(context, added.map(|_| String::new()), "")
 }
 
 /// Mails the confirmation again, with a new link.
