@@ -1,15 +1,46 @@
 //! Revenue without an invoice.
 
-use api_types::scope;
-use contracts::reservations::{ListMissingInvoices, Position};
+use api_types::{Balance, Money, Payer, Schema, scope};
+use contracts::reservations::{self, GetReservation, InvoiceGap, ListMissingInvoices, Position};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
-use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
+
+/// The charges of a reservation that are on no valid invoice.
+#[derive(Object)]
+struct UninvoicedCharges {
+    /// The booker and the guests who have any. The charges of a company are invoiced on its account.
+    payers: Vec<UninvoicedPayer>,
+}
+
+/// The charges of one payer that are on no valid invoice.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct UninvoicedPayer {
+    /// The payer.
+    payer: Schema<Payer>,
+    /// Their sum.
+    total: Balance,
+    /// Whether the automatic invoice was withheld, because it would have been invalid.
+    withheld: bool,
+    /// The first detail that an invoice without a `buyer` would lack.
+    missing_detail: Option<InvoiceDetail>,
+    /// With `buyer_address`: the greatest total of a simplified invoice in the hotel's country.
+    simplified_total_max: Option<Money>,
+}
+
+/// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+#[derive(Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum InvoiceDetail {
+    HotelVatId,
+    BuyerAddress,
+}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
 impl Api {
@@ -17,8 +48,8 @@ impl Api {
     ///
     /// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
     /// before the hotel was moved to this server, those of erased guests, and those whose invoice would have lacked the
-    /// hotel's `vat_id` or a required address. The oldest come first. Call `createInvoice` for each
-    /// payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
+    /// hotel's `vat_id` or a required address. The oldest come first. `getUninvoicedCharges` names the detail.
+    /// Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
     #[oai(
         path = "/hotels/:hotel_id/uninvoiced-reservations",
         method = "get",
@@ -41,5 +72,53 @@ impl Api {
         let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
         let found = page.items.into_iter().map(|(_, one)| one).collect();
         Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)))
+    }
+
+    /// Get the charges without an invoice
+    ///
+    /// For staff: each payer's sum, and the detail without which its invoice is withheld. Set the hotel's `vat_id`, or call
+    /// `createInvoice` with a `buyer`.
+    #[oai(
+        path = "/reservations/:reservation_id/uninvoiced-charges",
+        method = "get",
+        operation_id = "getUninvoicedCharges"
+    )]
+    async fn uninvoiced_charges(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<Json<UninvoicedCharges>, ApiError> {
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let call = caller.call().masked();
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        // The service has just verified the token.
+        let is_staff = caller.unverified_principal().is_some_and(|reader| {
+            contracts::staff_may(&reader, found.hotel, contracts::scope::RESERVATIONS_READ)
+        });
+        if !is_staff {
+            return Err(crate::problem(reservations::Refusal::NotYourHotel).into());
+        }
+        let hotel = self.0.hotel(&call, found.hotel).await?;
+        let shown = |(payer, total): (reservations::Payer, i64)| {
+            let gap = InvoiceGap::of_seller(&hotel)
+                .or_else(|| InvoiceGap::without_buyer(&hotel, total, found.currency));
+            let (missing_detail, simplified_total_max) = match gap {
+                Some(InvoiceGap::TaxNumber) => (Some(InvoiceDetail::HotelVatId), None),
+                Some(InvoiceGap::Address { limit }) => {
+                    (Some(InvoiceDetail::BuyerAddress), Some(limit.into()))
+                }
+                None => (None, None),
+            };
+            UninvoicedPayer {
+                payer: Payer::shown(reservation, payer),
+                total: Balance::new(total, found.currency),
+                withheld: found.withheld_invoice(payer).is_some(),
+                missing_detail,
+                simplified_total_max,
+            }
+        };
+        let of_guests = found.uninvoiced_totals().into_iter().filter(|(payer, _)| payer.company().is_none());
+        Ok(Json(UninvoicedCharges { payers: of_guests.map(shown).collect() }))
     }
 }

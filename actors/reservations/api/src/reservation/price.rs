@@ -1,0 +1,103 @@
+//! Staff agrees a price after the booking.
+
+use api_types::{Body, scope};
+use contracts::reservations::{
+    AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetReservation, PreviewPrice, Refusal,
+};
+use domain::input::Amount;
+use domain::{ReservationId, StayId};
+use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use group::Failure;
+use input::{Faults, Input, Text};
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+
+use super::change;
+use super::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version, problem};
+
+pub(crate) struct Api(pub Shared);
+
+/// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+#[derive(Clone, Copy, Input)]
+enum AgreedPriceUnit {
+    Night,
+    Stay,
+}
+
+/// A price that staff has agreed with the guest.
+#[derive(Input)]
+#[input(check = Self::check_rooms)]
+struct PriceAgreement {
+    /// In minor units, with the taxes that are part of the total. Extras are added to it.
+    #[input(Amount)]
+    amount: i64,
+    /// What `amount` is for.
+    per: AgreedPriceUnit,
+    /// Of a reservation with several rooms: the only one whose price changes.
+    stay_id: Option<StayId>,
+    /// A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are booked.
+    #[input(Option<Text<10, CHANGE_OFFER_CHARS_MAX>>)]
+    offer: Option<String>,
+}
+
+impl PriceAgreement {
+    fn check_rooms(&self, faults: &mut Faults) {
+        faults.forbid_with(("stay_id", self.stay_id.is_some()), ("offer", self.offer.is_some()));
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Agree a price
+    ///
+    /// Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
+    /// difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid, which needs `refunds:write`, and a
+    /// higher one is due at the hotel. 422 if it is the present price.
+    #[oai(path = "/reservations/:reservation_id/agree-price", method = "post", operation_id = "agreePrice")]
+    async fn agree(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// If true, nothing changes: the response shows the difference
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        agreed: Body<PriceAgreement>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        let changes = change::Api(self.0.clone());
+        let PriceAgreement { amount, per, stay_id, offer } = agreed.0;
+        let quote = offer.map(|offer| changes.quote(reservation, &offer)).transpose()?;
+        let named = stay_id.map(|id| api_types::stay_in_body(reservation, id, "/stay_id")).transpose()?;
+        let stay = quote.as_ref().map_or(named, |quote| quote.changed_room);
+        let price = match per {
+            AgreedPriceUnit::Night => AgreedPrice::Night(amount),
+            AgreedPriceUnit::Stay => AgreedPrice::Stay(amount),
+        };
+        let call = caller.call();
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let is_retry = !dry_run.0 && api_types::claim_key(&self.0.client, &call, reservation.slot()).await?;
+        let preview = match self.0.client.call(&call, PreviewPrice { reservation, stay, quote, price }).await
+        {
+            // The first attempt has set this price.
+            Err(Failure::Refused(Refusal::NothingChanges)) if is_retry => {
+                return Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await));
+            }
+            preview => preview.map_err(|failure| edge::api_error(failure, problem))?,
+        };
+        if dry_run.0 {
+            if expect.is_some_and(|version| version != found.version) {
+                return Err(problem(Refusal::Changed).into());
+            }
+            return Ok(changes.response(&caller, found, preview).await);
+        }
+        let quote = preview.quote;
+        let command =
+            ChangeStay { reservation, expect, quote, penalty: None, address: None, keep_price: false };
+        let changed = self.0.call(&call, command).await?;
+        Ok(changes.response(&caller, changed.reservation, changed.change).await)
+    }
+}

@@ -1,0 +1,123 @@
+//! Swaps, agreed prices, housekeeping and uninvoiced charges, over REST.
+
+use contracts::scope;
+use protocol::Principal;
+use serde_json::{Value, json};
+
+use crate::common::{client, hotel};
+use crate::front_desk_api::{offers, opened, paid, today};
+use crate::rooms::clerk;
+use crate::services::TestApi;
+
+fn with_scope(scope: &str) -> Principal {
+    Principal { scopes: vec![scope.to_owned()], subject: "cli_own".to_owned(), ..clerk() }
+}
+
+fn base() -> String {
+    format!("/v1/hotels/{}", hotel().id)
+}
+
+/// Adds a room for the doubles, and returns its path.
+async fn add_room(api: &TestApi, number: &str) -> String {
+    let room = json!({"number": number, "room_type_id": offers(api, 5, 1).await[0]["room_type_id"]});
+    api.post(&clerk(), &format!("{}/rooms", base()), room).await.location.unwrap()
+}
+
+async fn booking(api: &TestApi) -> String {
+    format!("/v1/reservations/{}", paid(api, 2).await)
+}
+
+#[tokio::test]
+async fn two_stays_swap_their_rooms_in_a_full_house() {
+    let api = opened().await;
+    add_room(&api, "1").await;
+    add_room(&api, "2").await;
+    let (one, other) = (booking(&api).await, booking(&api).await);
+    let stay = async |path: &str| api.get(&clerk(), path).await.json["stays"][0].clone();
+    let room = |stay: &Value| stay["nights"][0]["room_id"].clone();
+    let (first, second) = (stay(&one).await, stay(&other).await);
+    assert!(room(&first).is_string() && room(&first) != room(&second));
+    let path = format!("{one}/stays/{}/swap-rooms", first["id"].as_str().unwrap());
+    let swap =
+        json!({"room_id": room(&second), "other_stay_id": second["id"], "other_room_id": room(&first)});
+    let swapped = api.post(&clerk(), &path, swap).await;
+    assert_eq!(swapped.status, 200, "{}", swapped.text);
+    assert_eq!((room(&stay(&one).await), room(&stay(&other).await)), (room(&second), room(&first)));
+    assert_eq!(api.services.violations(), [] as [String; 0]);
+}
+
+#[tokio::test]
+async fn a_later_price_is_previewed_and_then_agreed() {
+    let api = opened().await;
+    let booking = booking(&api).await;
+    let total = async || api.get(&clerk(), &booking).await.json["total"]["amount"].clone();
+    let (path, price) = (format!("{booking}/agree-price"), json!({"amount": 15_000, "per": "night"}));
+    let preview = api.post(&clerk(), &format!("{path}?dry_run=true"), price.clone()).await;
+    assert_eq!(preview.json["change"]["total"]["amount"], 30_000, "{}", preview.text);
+    assert_eq!(total().await, 20_000);
+    assert_eq!(api.post(&client("partner"), &path, price.clone()).await.status, 403);
+    for attempt in 1..=2 {
+        let key = [("Idempotency-Key", "once")];
+        let agreed = api.send(&clerk(), "POST", &path, Some(price.to_string()), &key).await;
+        assert_eq!(agreed.status, 200, "{attempt}: {}", agreed.text);
+        assert_eq!(total().await, 30_000);
+    }
+    assert_eq!(api.post(&clerk(), &path, price).await.status, 422);
+}
+
+#[tokio::test]
+async fn housekeeping_counts_heads_and_posts_the_minibar_without_seeing_guests() {
+    let (api, housekeeper) = (opened().await, with_scope(scope::ROOMS_WRITE));
+    let articles = json!({"articles": [{"name": "Beer", "amount": 400}]}).to_string();
+    assert_eq!(api.send(&clerk(), "PATCH", &base(), Some(articles), &[]).await.status, 200);
+    let minibar = format!("{}/minibar", add_room(&api, "1").await);
+    let booking = booking(&api).await;
+    assert_eq!(api.post(&clerk(), &format!("{booking}/check-in"), json!({})).await.status, 200);
+
+    let counts = format!("{}/head-counts?date={}", base(), today(&api));
+    let seen = api.get(&housekeeper, &counts).await;
+    assert_eq!(seen.json["stays"][0]["adults"], 2, "{}", seen.text);
+    assert!(!seen.text.contains("Ada") && api.get(&clerk(), &counts).await.text.contains("Ada"));
+
+    let shown = api.get(&housekeeper, &minibar).await.json;
+    let (first_night, beer) = (&shown["stays"][0]["first_night"], &shown["articles"][0]["extra_id"]);
+    let taken = json!({"first_night": first_night, "articles": [{"extra_id": beer, "quantity": 2}]});
+    let posted = api.post(&housekeeper, &format!("{minibar}/post"), taken).await;
+    let balance = async || api.get(&clerk(), &booking).await.json["balance"]["amount"].clone();
+    assert_eq!(balance().await, 800, "{}", posted.text);
+    let number = &posted.json["stays"][0]["lines"][0]["line_number"];
+    let (reverse, line) = (format!("{minibar}/lines/{number}/reverse"), json!({"first_night": first_night}));
+    assert_eq!(api.post(&clerk(), &reverse, line.clone()).await.json["type"], "/problems/not-reversible");
+    assert_eq!(api.post(&housekeeper, &reverse, line).await.json["stays"][0]["lines"], json!([]));
+    assert_eq!(balance().await, 0);
+}
+
+#[tokio::test]
+async fn a_fault_is_listed_until_it_is_closed() {
+    let (api, housekeeper) = (opened().await, with_scope(scope::ROOMS_WRITE));
+    let (room, fault) = (add_room(&api, "1").await, json!({"description": "The tap drips"}));
+    let faults =
+        async || api.get(&housekeeper, &format!("{}/room-faults", base())).await.json["items"].clone();
+    assert_eq!(api.post(&clerk(), &format!("{room}/report-fault"), fault.clone()).await.status, 204);
+    assert_eq!(api.post(&housekeeper, &format!("{room}/close-fault"), fault.clone()).await.status, 403);
+    assert_eq!(faults().await[0]["description"], fault["description"]);
+    assert_eq!(api.post(&clerk(), &format!("{room}/close-fault"), fault).await.status, 204);
+    assert_eq!(faults().await, json!([]));
+}
+
+#[tokio::test]
+async fn uninvoiced_charges_name_the_detail_that_their_invoice_lacks() {
+    let api = opened().await;
+    let booking = booking(&api).await;
+    let path = format!("{booking}/uninvoiced-charges");
+    let payer = async || api.get(&clerk(), &path).await.json["payers"][0].clone();
+    let small = payer().await;
+    assert_eq!((&small["total"]["amount"], &small["missing_detail"]), (&json!(20_000), &Value::Null));
+    // Germany allows simplified invoices up to 250 euros.
+    let dinner = json!({"description": "Dinner", "amount": 6_000, "tax_percent": 0});
+    api.post(&clerk(), &format!("{booking}/folio/lines"), dinner).await;
+    let large = payer().await;
+    assert_eq!(large["missing_detail"], "buyer_address", "{large}");
+    assert_eq!(large["simplified_total_max"]["amount"], 25_000);
+    assert_eq!(api.get(&client("partner"), &path).await.status, 403);
+}
