@@ -8,7 +8,7 @@ use contracts::reservations::{
     self, AuditTask, CloseLostPeriod, Comparison, GetEmergencyList, GetNightAudit, GetReport, Nights,
     ReviewSurge, SurgeReview,
 };
-use edge::{ApiError, Csv, Json, JsonOrCsv, NoContent, Page, Pdf, SignedIn};
+use edge::{ApiError, Csv, Json, NoContent, Page, Pdf, SignedIn};
 use language::Locale;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
@@ -129,7 +129,7 @@ impl From<reservations::NightAudit> for NightAudit {
             |(task, reservation, stay): (AuditTask, domain::ReservationId, Option<u16>)| NightAuditTask {
                 kind: task.into(),
                 reservation_id: reservation.to_string(),
-                stay_id: stay.map(|stay| stay.to_string()),
+                stay_id: stay.map(|stay| domain::StayId::new(reservation, stay).to_string()),
             };
         let overbooking = |reservations::Overbooking { night, room_type, rooms }| Overbooking {
             date: api_types::date(night),
@@ -161,8 +161,7 @@ impl From<reservations::NightAudit> for NightAudit {
 impl Api {
     /// Get occupancy and revenue by day
     ///
-    /// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
-    /// are names such as `rooms_sold`, unless `Accept-Language` names a language.
+    /// At most 732 days, past or future, on one page.
     #[oai(
         path = "/hotels/:hotel_id/reports/performance",
         method = "get",
@@ -171,7 +170,29 @@ impl Api {
     async fn performance(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        request: &poem::Request,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first night
+        from: Parameter<edge::Date>,
+        /// The last night, included
+        to: Parameter<edge::Date>,
+    ) -> Result<Json<Page<PerformanceDay>>, ApiError> {
+        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let days = comparison.period.days.iter().map(|day| PerformanceDay::new(&comparison, *day));
+        Ok(Json(Page::single(days.collect())))
+    }
+
+    /// Get occupancy and revenue by day as CSV
+    ///
+    /// Its amounts have decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
+    #[oai(
+        path = "/hotels/:hotel_id/reports/performance.csv",
+        method = "get",
+        operation_id = "getPerformanceReportCsv"
+    )]
+    async fn performance_file(
+        &self,
+        #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
         /// The first night
@@ -181,11 +202,9 @@ impl Api {
         /// The language of the file: `en`, `de`, `fr`, `es`, `it` or `pt`. It also decides on the decimal separator
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
-    ) -> Result<JsonOrCsv<Page<PerformanceDay>>, ApiError> {
+    ) -> Result<Csv, ApiError> {
         let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
-        let days = comparison.period.days.iter().map(|day| PerformanceDay::new(&comparison, *day));
-        let csv = || file(accept_language.0.as_deref(), &comparison, Subject::Days);
-        Ok(JsonOrCsv::negotiate(request, || Page::single(days.collect()), csv))
+        Ok(file(accept_language.0.as_deref(), &comparison, Subject::Days))
     }
 
     /// Get the sums of a period
@@ -193,29 +212,45 @@ impl Api {
     /// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
     /// counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
     /// rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
-    /// With `Accept: text/csv` it is the one table that `table` names.
     #[oai(path = "/hotels/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
-    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn summary(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        request: &poem::Request,
         /// The hotel
         hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
-        /// The table of the CSV file. The default is `overview`
+    ) -> Result<Json<ReportSummary>, ApiError> {
+        Ok(Json(ReportSummary::new(&self.read(&caller, &hotel_id, from.0, to.0).await?)))
+    }
+
+    /// Get the sums of a period as CSV
+    ///
+    /// One table of the summary report.
+    #[oai(
+        path = "/hotels/:hotel_id/reports/summary.csv",
+        method = "get",
+        operation_id = "getSummaryReportCsv"
+    )]
+    async fn summary_file(
+        &self,
+        #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first night
+        from: Parameter<edge::Date>,
+        /// The last night, included
+        to: Parameter<edge::Date>,
+        /// The table. The default is `overview`
         table: Parameter<Option<ReportTable>>,
         /// The language of the file: `en`, `de`, `fr`, `es`, `it` or `pt`. It also decides on the decimal separator
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
-    ) -> Result<JsonOrCsv<ReportSummary>, ApiError> {
+    ) -> Result<Csv, ApiError> {
         let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
-        let subject = table.0.map_or(Subject::Overview, Subject::from);
-        let csv = || file(accept_language.0.as_deref(), &comparison, subject);
-        Ok(JsonOrCsv::negotiate(request, || ReportSummary::new(&comparison), csv))
+        Ok(file(accept_language.0.as_deref(), &comparison, table.0.map_or(Subject::Overview, Subject::from)))
     }
 
     /// Get the report of a period as PDF

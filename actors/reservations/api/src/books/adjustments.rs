@@ -25,8 +25,10 @@ struct Adjustment {
     by: String,
     /// The name that the hotel keeps for that user.
     by_name: Option<String>,
-    /// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
-    amount: Balance,
+    /// In minor units. For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+    amount: i64,
+    /// The currency of `amount` (ISO 4217).
+    currency: String,
     /// For an agreed price: the total that the reservation would have had without it.
     list_total: Option<Balance>,
     /// The reason that staff has given.
@@ -74,7 +76,8 @@ impl Api {
             kind: adjustment.kind.as_str().to_owned(),
             by_name: authors.name(&adjustment.by),
             by: adjustment.by,
-            amount: Balance::new(adjustment.amount, currency),
+            amount: adjustment.amount,
+            currency: currency.to_string(),
             list_total: adjustment.list_total.map(|total| Balance::new(total, currency)),
             reason: adjustment.reason,
             reservation_id: origin.reservation().map(|id| id.to_string()),

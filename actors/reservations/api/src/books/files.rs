@@ -6,14 +6,13 @@ use std::time::Duration;
 
 use contracts::reservations::{Invoice, InvoiceOriginal, ListInvoiceOriginals};
 use domain::HotelId;
-use edge::{ApiError, Csv, Json, Pdf};
+use edge::{ApiError, Pdf, Problem, problem_types};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials};
 use poem::http::header;
 use poem::{Body, IntoResponse, Response};
 use poem_openapi::ApiResponse;
 use poem_openapi::registry::{MetaMediaType, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
-use poem_openapi::types::ToJSON;
 use spreadsheets::journal::Unfit;
 use use_cases::books::{Download, InvoiceFiles, Rejected};
 
@@ -54,59 +53,38 @@ impl InvoiceFiles for InvoiceWriter {
     }
 }
 
-/// A ZIP archive.
-pub(super) struct Archive(pub Download);
+macro_rules! download {
+    ($name:ident, $media_type:literal, $description:literal, $format:expr) => {
+        #[doc = $description]
+        pub(super) struct $name(pub Download);
 
-/// 200 in the form that the parameter `format` asks for.
-pub(super) enum JsonOrFile<T> {
-    Json(T),
-    File(Download),
-}
-
-impl IntoResponse for Archive {
-    fn into_response(self) -> Response {
-        attachment(self.0)
-    }
-}
-
-impl ApiResponse for Archive {
-    fn meta() -> MetaResponses {
-        let mut meta = Pdf::meta();
-        let schema = MetaSchema::new_with_format("string", "binary");
-        meta.responses[0].content = vec![media_type("application/zip", "The archive.", schema)];
-        meta
-    }
-
-    fn register(_registry: &mut Registry) {}
-}
-
-impl<T: ToJSON> IntoResponse for JsonOrFile<T> {
-    fn into_response(self) -> Response {
-        match self {
-            Self::Json(value) => Json(value).into_response(),
-            Self::File(file) => attachment(file),
+        impl IntoResponse for $name {
+            fn into_response(self) -> Response {
+                attachment(self.0)
+            }
         }
-    }
+
+        impl ApiResponse for $name {
+            fn meta() -> MetaResponses {
+                let schema = MetaSchema {
+                    description: Some($description),
+                    format: $format,
+                    ..MetaSchema::new("string")
+                };
+                let schema = MetaSchemaRef::Inline(Box::new(schema));
+                let mut meta = Pdf::meta();
+                meta.responses[0].content = vec![MetaMediaType { content_type: $media_type, schema }];
+                meta
+            }
+
+            fn register(_registry: &mut Registry) {}
+        }
+    };
 }
 
-impl<T: ToJSON> ApiResponse for JsonOrFile<T> {
-    fn meta() -> MetaResponses {
-        let mut meta = Json::<T>::meta();
-        let content = &mut meta.responses[0].content;
-        content.append(&mut Csv::meta().responses[0].content);
-        content.push(media_type("text/plain", "The file for beancount.", MetaSchema::new("string")));
-        meta
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
-
-fn media_type(content_type: &'static str, description: &'static str, schema: MetaSchema) -> MetaMediaType {
-    let schema = MetaSchema { description: Some(description), ..schema };
-    MetaMediaType { content_type, schema: MetaSchemaRef::Inline(Box::new(schema)) }
-}
+download!(Archive, "application/zip", "The archive.", Some("binary"));
+download!(Table, "text/csv", "The table (CSV).", None);
+download!(TextFile, "text/plain", "The file.", None);
 
 fn attachment(Download { name, media_type, body }: Download) -> Response {
     Response::builder()
@@ -119,10 +97,10 @@ fn attachment(Download { name, media_type, body }: Download) -> Response {
 pub(super) fn api_error(rejected: Rejected) -> ApiError {
     match rejected {
         Rejected::Failed(failure) => edge::api_error(failure, crate::problem),
-        Rejected::Unfit(unfit) => {
-            let pointer =
-                if matches!(unfit, Unfit::Currency(_) | Unfit::Number(..)) { "/format" } else { "/to" };
-            ApiError::unprocessable(pointer, unfit.words(language::Locale::DEFAULT))
+        // No parameter is at fault: the hotel's settings do not fit the format.
+        Rejected::Unfit(unfit @ (Unfit::Currency(_) | Unfit::Number(..))) => {
+            Problem::new(&problem_types::UNPROCESSABLE).detail(unfit.words(language::Locale::DEFAULT)).into()
         }
+        Rejected::Unfit(unfit) => ApiError::unprocessable("/to", unfit.words(language::Locale::DEFAULT)),
     }
 }

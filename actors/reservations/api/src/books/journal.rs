@@ -9,11 +9,11 @@ use domain::Date;
 use edge::{ApiError, Cursor, Json, Page, SignedIn};
 use language::Locale;
 use poem_openapi::param::{Header, Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 use spreadsheets::journal::entry_id;
-use use_cases::books::{self, Format, Wanted};
+use use_cases::books::{self, Download, Format, Wanted};
 
-use super::files::{Archive, JsonOrFile, api_error};
+use super::files::{Archive, Table, TextFile, api_error};
 use super::{InvoiceWriter, JournalPosting};
 use crate::{Shared, Tag};
 
@@ -46,15 +46,6 @@ struct JournalEntry {
     preview: Option<bool>,
 }
 
-/// A file format of the journal.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "Format")]
-enum JournalFormat {
-    Csv,
-    Beancount,
-    Datev,
-}
-
 /// The state of a hotel's books.
 #[derive(Debug, Object)]
 struct Books {
@@ -85,8 +76,7 @@ struct ClosedDay {
 impl Api {
     /// List the entries of the journal
     ///
-    /// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
-    /// instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
+    /// Those of the closed days of a period, by date. They never change.
     #[oai(path = "/hotels/:hotel_id/journal", method = "get", operation_id = "listJournalEntries")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
@@ -98,29 +88,16 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last day, included
         to: Parameter<edge::Date>,
-        /// Also the entries that the open day has so far. Not with `format`
+        /// Also the entries that the open day has so far
         #[oai(default)]
         preview: Parameter<bool>,
-        /// The format of a file. SDKs read only pages; they get the files in the archive
-        format: Parameter<Option<JournalFormat>>,
-        /// The language of a CSV file: `en`, `de`, `fr`, `es`, `it` or `pt`
-        #[oai(name = "Accept-Language", validator(max_length = 8192))]
-        accept_language: Header<Option<String>>,
         /// The maximum number of items of the page; 1,000 by default
         #[oai(validator(minimum(value = "1"), maximum(value = "5000")))]
         limit: Parameter<Option<u32>>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<JsonOrFile<Page<JournalEntry>>, ApiError> {
-        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+    ) -> Result<Json<Page<JournalEntry>>, ApiError> {
+        let Wanted { hotel, days, .. } = wanted(&hotel_id, from.0, to.0, None)?;
         let call = caller.call();
-        if let Some(format) = format.0 {
-            if preview.0 {
-                return Err(ApiError::unprocessable("/preview", "files have only closed days"));
-            }
-            let file = books::journal(&self.0.client, &call, wanted, format.into()).await;
-            return file.map(JsonOrFile::File).map_err(api_error);
-        }
-        let Wanted { hotel, days, .. } = wanted;
         let cursors = self.0.cursors.of(&caller);
         let list = ("listJournalEntries", hotel, days, preview.0);
         let after = cursors.decode(&list, cursor.0)?;
@@ -138,7 +115,62 @@ impl Api {
             postings: JournalPosting::all(&entry.postings, &settings),
             preview: (entry.date >= page.books.open_day).then_some(true),
         });
-        Ok(JsonOrFile::Json(Page::new(items.collect(), page.next.map(|next| cursors.encode(&list, &next)))))
+        Ok(Json(Page::new(items.collect(), page.next.map(|next| cursors.encode(&list, &next)))))
+    }
+
+    /// Get the journal as CSV
+    ///
+    /// One file with the entries of the closed days of a period.
+    #[oai(path = "/hotels/:hotel_id/journal.csv", method = "get", operation_id = "getJournalCsv")]
+    async fn csv(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first day
+        from: Parameter<edge::Date>,
+        /// The last day, included
+        to: Parameter<edge::Date>,
+        /// The language of the file: `en`, `de`, `fr`, `es`, `it` or `pt`. It also decides on the decimal separator
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
+    ) -> Result<Table, ApiError> {
+        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        self.file(&caller, wanted, Format::Csv).await.map(Table)
+    }
+
+    /// Get the journal for beancount
+    ///
+    /// One file with the entries of the closed days of a period.
+    #[oai(path = "/hotels/:hotel_id/journal.beancount", method = "get", operation_id = "getJournalBeancount")]
+    async fn beancount(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first day
+        from: Parameter<edge::Date>,
+        /// The last day, included
+        to: Parameter<edge::Date>,
+    ) -> Result<TextFile, ApiError> {
+        self.file(&caller, wanted(&hotel_id, from.0, to.0, None)?, Format::Beancount).await.map(TextFile)
+    }
+
+    /// Get the journal as a DATEV batch
+    ///
+    /// One file in Windows-1252 with the entries of the closed days of a period. A batch has one fiscal year and 99,999 rows at most.
+    #[oai(path = "/hotels/:hotel_id/journal.datev.csv", method = "get", operation_id = "getJournalDatev")]
+    async fn datev(
+        &self,
+        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The first day
+        from: Parameter<edge::Date>,
+        /// The last day, included
+        to: Parameter<edge::Date>,
+    ) -> Result<Table, ApiError> {
+        self.file(&caller, wanted(&hotel_id, from.0, to.0, None)?, Format::Datev).await.map(Table)
     }
 
     /// Get the state of the books
@@ -211,6 +243,12 @@ impl Api {
         let invoices = InvoiceWriter { client: client.clone(), credentials: Arc::clone(&self.0.credentials) };
         let archive = books::archive(client, &call, wanted, Arc::new(invoices), !without_pdfs.0).await;
         archive.map(Archive).map_err(api_error)
+    }
+}
+
+impl Api {
+    async fn file(&self, caller: &SignedIn, wanted: Wanted, format: Format) -> Result<Download, ApiError> {
+        books::journal(&self.0.client, &caller.call(), wanted, format).await.map_err(api_error)
     }
 }
 

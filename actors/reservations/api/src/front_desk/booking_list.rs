@@ -1,49 +1,136 @@
 //! The list of all reservations of a hotel, as pages or as one file.
 
+use api_types::scope;
 use contracts::reservations::{BookingFilter, DateType, ListHotelReservations, Position, Status};
 use domain::HotelId;
-use edge::{ApiError, Csv, Cursor, JsonOrCsv, Limit, Page, SignedIn};
-use poem_openapi::Enum;
+use edge::{ApiError, Csv, Cursor, Json, Limit, Page, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Enum, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, problem};
+use crate::{ReservationStatus, Shared, Tag, problem};
+
+pub(crate) struct Api(pub Shared);
 
 /// The dates of a reservation that a filter applies to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case", remote = "DateType")]
-pub(super) enum BookingDateType {
+enum BookingDateType {
     Arrival,
     Stay,
     Booking,
 }
 
-pub(super) async fn list(
-    shared: &Shared,
-    caller: &SignedIn,
-    request: &poem::Request,
-    hotel: HotelId,
-    filter: BookingFilter,
-    (limit, cursor): (Limit, Option<Cursor>),
-) -> Result<JsonOrCsv<Page<ReservationResponse>>, ApiError> {
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// List the reservations of a hotel
+    ///
+    /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
+    #[oai(path = "/hotels/:hotel_id/reservations", method = "get", operation_id = "listHotelReservations")]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        date_type: Parameter<Option<BookingDateType>>,
+        /// The first date
+        from: Parameter<Option<edge::Date>>,
+        /// The last date, included
+        to: Parameter<Option<edge::Date>>,
+        /// Only with this status
+        status: Parameter<Option<ReservationStatus>>,
+        /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        #[oai(validator(min_length = 1, max_length = 100))]
+        source: Parameter<Option<String>>,
+        /// Only of this company
+        #[oai(validator(max_length = 64))]
+        company_id: Parameter<Option<String>>,
+        /// Only pick-ups of this block
+        #[oai(validator(max_length = 64))]
+        block_id: Parameter<Option<String>>,
+        /// Only if changed at or after this instant, in the order of the changes
+        updated_since: Parameter<Option<edge::Instant>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
+        let filter = BookingFilter { updated_since: updated_since.0.map(Into::into), ..filter };
+        let call = caller.call();
+        let cursors = self.0.cursors.of(&caller);
+        let list = ("listHotelReservations", hotel, filter.clone());
+        let after = cursors.decode::<Position>(&list, cursor.0)?;
+        let request = ListHotelReservations { hotel, filter, after, limit: limit.0.get() as u32 };
+        let page = self.0.call(&call, request).await?;
+        let next = page.scanned_to.map(|next| cursors.encode(&list, &next));
+        let found = page.items.into_iter().map(|(_, one)| one).collect();
+        Ok(Json(Page::new(self.0.responses(&call, found).await, next)))
+    }
+
+    /// Get the reservations of a hotel as CSV
+    ///
+    /// One file with all items of `listHotelReservations`, and a row for each.
+    #[oai(
+        path = "/hotels/:hotel_id/reservations.csv",
+        method = "get",
+        operation_id = "getHotelReservationsCsv"
+    )]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
+    async fn file(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        date_type: Parameter<Option<BookingDateType>>,
+        /// The first date
+        from: Parameter<Option<edge::Date>>,
+        /// The last date, included
+        to: Parameter<Option<edge::Date>>,
+        /// Only with this status
+        status: Parameter<Option<ReservationStatus>>,
+        /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        #[oai(validator(min_length = 1, max_length = 100))]
+        source: Parameter<Option<String>>,
+        /// Only of this company
+        #[oai(validator(max_length = 64))]
+        company_id: Parameter<Option<String>>,
+        /// Only pick-ups of this block
+        #[oai(validator(max_length = 64))]
+        block_id: Parameter<Option<String>>,
+    ) -> Result<Csv, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
+        let file = spreadsheets::bookings::csv(&self.0.client, &caller.call(), hotel, &filter, None).await;
+        let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(Csv { name, bytes: text.into() })
+    }
+}
+
+fn filter(
+    (date_type, from, to): (Option<BookingDateType>, Option<edge::Date>, Option<edge::Date>),
+    status: Option<ReservationStatus>,
+    source: Option<String>,
+    company_id: Option<String>,
+    block_id: Option<String>,
+) -> Result<BookingFilter, ApiError> {
+    let filter = BookingFilter {
+        updated_since: None,
+        date_type: date_type.map(Into::into).unwrap_or_default(),
+        from: from.map(api_types::contract_date),
+        to: to.map(api_types::contract_date),
+        status: status.map(Into::into),
+        source,
+        company: company_id.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
+        block: block_id.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
+    };
     if !filter.is_period() {
         return Err(ApiError::invalid("/to", "before `from`"));
     }
     if matches!(filter.status, Some(Status::Held | Status::Expired)) {
         return Err(ApiError::invalid("/status", "only reservations that were confirmed are listed"));
     }
-    let call = caller.call();
-    let empty = || Csv { name: String::new(), bytes: String::new().into() };
-    if matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_)) {
-        let file = spreadsheets::bookings::csv(&shared.client, &call, hotel, &filter, None).await;
-        let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
-        return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
-    }
-    let cursors = shared.cursors.of(caller);
-    let list = ("listHotelReservations", hotel, filter.clone());
-    let after = cursors.decode::<Position>(&list, cursor)?;
-    let page =
-        shared.call(&call, ListHotelReservations { hotel, filter, after, limit: limit.get() as u32 }).await?;
-    let next = page.scanned_to.map(|next| cursors.encode(&list, &next));
-    let found = page.items.into_iter().map(|(_, one)| one).collect();
-    Ok(JsonOrCsv::Json(Page::new(shared.responses(&call, found).await, next)))
+    Ok(filter)
 }
