@@ -62,7 +62,8 @@ const OPEN: &[&str] = &[
 const BY_LINK: [&str; 4] = ["getReservation", "getFolio", "getConfirmation", "getReservationCalendar"];
 
 /// All that a till needs.
-const OF_TILL: [&str; 3] = ["listStays", "createFolioLine", "reverseFolioLine"];
+const OF_TILL: [&str; 6] =
+    ["listHotels", "listStays", "createFolioLine", "createFolioExtra", "getFolioLine", "reverseFolioLine"];
 
 /// Whether only the scopes of hotels authorize it, apart from those of operators.
 fn is_of_hotel(operation: &Operation) -> bool {
@@ -127,7 +128,8 @@ async fn a_role_has_the_operations_of_its_scopes_and_no_others() {
     }
     let hotel = scene.value("htl").await.unwrap().unwrap();
     for (role, email) in staff {
-        let roles = json!({"email": email, "hotels": [hotel], "role": role.as_str()});
+        let roles =
+            json!({"email": email, "administrator": false, "hotel_ids": [hotel], "role": role.as_str()});
         scene.server.admin().await.put("/v1/users/roles", &roles).await.expect(200);
         let all = [&scope::OF_GUESTS[..], &scope::OF_HOTEL].concat().join(" ");
         let caller = Person::new(&email, PASSWORD).signed_in(&scene.server, &all).await;

@@ -33,14 +33,21 @@ async fn a_till_posts_and_reverses_its_charges_and_sees_nothing_else() {
     assert!(refused.text().contains("tax_percent"), "{}", refused.text());
     let drink = json!({"description": "Beer", "amount": 500, "tax_percent": 0});
     till.post(&lines, &drink).if_match(stale).await.expect(412);
-    till.post(&lines, &json!({"discount": 100})).await.problem(403, "insufficient-scope");
+    assert_eq!(till.get(posted.header("location")).await.expect(200).json()["reference"], "7");
+    till.get(&format!("{lines}/1")).await.problem(404, "not-found");
+    till.post(&path(&booked, "folio/discounts"), &json!({"amount": 100}))
+        .await
+        .problem(403, "insufficient-scope");
     till.get(&path(&booked, "folio")).await.problem(403, "insufficient-scope");
 
     let reverse = |number: &Value| till.post(&format!("{lines}/{number}/reverse"), &json!({}));
     reverse(&json!(1)).await.problem(403, "insufficient-scope");
-    reverse(&line["number"]).if_match(stale).await.expect(412);
-    let reversal = reverse(&line["number"]).await.expect(200).json();
-    assert_eq!(json!([reversal["reverses"], reversal["amount"]]), json!([line["number"], -4_200]));
+    reverse(&line["line_number"]).if_match(stale).await.expect(412);
+    let reversal = reverse(&line["line_number"]).await.expect(200).json();
+    assert_eq!(
+        json!([reversal["reverses_line_number"], reversal["amount"]]),
+        json!([line["line_number"], -4_200])
+    );
 
     inn.advance(33, 8).await;
     inn.staff.post(&path(&booked, "check-out"), &json!({})).await.expect(200);

@@ -27,6 +27,7 @@ pub(crate) fn dispatch(
         Query::GetHotel(request) => hotel::queries::get_hotel(view, &request)?.into(),
         Query::GetManagedHotel(request) => hotel::queries::get_managed_hotel(view, caller, &request)?.into(),
         Query::GetDeskHotel(request) => hotel::queries::get_desk_hotel(view, caller, request.hotel)?.into(),
+        Query::ListHotelSummaries(request) => hotel::queries::list_summaries(view, caller, &request).into(),
         Query::ListManagedHotels(request) => {
             hotel::queries::list_managed_hotels(view, caller, &request).into()
         }
@@ -55,10 +56,14 @@ pub(crate) fn dispatch(
         Query::GetPayable(request) => queries::get_payable(view, caller, &request)?.into(),
         Query::GetCalendar(request) => calendar_queries::get_calendar(view, caller, &request)?.into(),
         Query::GetDayList(request) => day_list::get_day_list(view, caller, &request)?.into(),
+        Query::GetFolioLine(request) => {
+            crate::booking::dues::postings::get_line(view, caller, &request)?.into()
+        }
         Query::GetMinibar(request) => crate::booking::dues::minibar::get(view, caller, &request)?.into(),
         Query::ListHeadCounts(request) => rooms::head_counts::list(view, caller, &request)?.into(),
         Query::GetEmergencyList(request) => reports::emergency_list::get(view, caller, &request)?.into(),
         Query::GetDay(request) => reports::night_audit::get_day(view, caller, &request)?.into(),
+        Query::ListDoorAccess(request) => crate::events::doors::list(view, caller, &request)?.into(),
         Query::ListStays(request) => day_list::list_stays(view, caller, &request)?.into(),
         Query::ListPaymentRequests(request) => {
             day_list::list_payment_requests(view, caller, &request)?.into()
@@ -88,6 +93,7 @@ pub(crate) fn dispatch(
         Query::AwaitPaymentApplied(request) => queries::is_applied(view, caller, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::ListHotelReservations(request) => filtered::list(view, caller, &request)?.into(),
+        Query::GetCalendarVersion(request) => calendar_queries::get_version(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
         Query::FindGuestReservations(request) => privacy::queries::find_reservations(view, &request).into(),
         Query::FindGuestRecords(request) => privacy::queries::find_records(view, &request).into(),
@@ -126,10 +132,12 @@ pub(crate) fn dispatch(
             invoices::queries::list_of_reservation(view, caller, &request)?.into()
         }
         Query::GetGuest(request) => of_guest::get_guest(view, caller, request.hotel, request.guest)?.into(),
+        Query::ListChangedGuests(request) => crate::guests::changed::list(view, caller, &request)?.into(),
         Query::ListGuests(request) => lookup::list_guests(view, caller, &request)?.into(),
         Query::ListGuestReservations(request) => of_guest::list(view, caller, &request)?.into(),
         Query::GetBlock(request) => blocks::get(view, caller, &request)?.into(),
         Query::GetBlockExposure(request) => crate::blocks::prices::exposure(view, caller, &request)?.into(),
+        Query::ListChangedBlocks(request) => blocks::list_changed(view, caller, &request)?.into(),
         Query::ListBlocks(request) => blocks::list(view, caller, &request)?.into(),
         Query::ListBlockReservations(request) => blocks::list_reservations(view, caller, &request)?.into(),
         Query::GetBlockedRooms(request) => blocks::blocked_rooms(view, caller, &request)?.into(),

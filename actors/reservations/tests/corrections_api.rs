@@ -24,10 +24,16 @@ async fn a_charge_is_split_lowered_and_written_off_and_only_staff_reads_why() {
     post("folio/lines", json!({"description": "Dinner", "amount": 3_000, "tax_percent": 0})).await;
     let split = post("folio/lines/3/split", json!({"amount": 1_000})).await;
     let part = &split.json["lines"][5];
-    assert_eq!((&part["amount"], &part["split_from"]), (&json!(2_000), &json!(3)), "{}", split.text);
-    let discount = post("folio/lines", json!({"discount_percent": 10, "lines": [6], "reason": "Cold"})).await;
+    assert_eq!(
+        (&part["amount"], &part["split_from_line_number"]),
+        (&json!(2_000), &json!(3)),
+        "{}",
+        split.text
+    );
+    let discount =
+        post("folio/discounts", json!({"percent": 10, "line_numbers": [6], "reason": "Cold"})).await;
     assert_eq!((&discount.json["amount"], &discount.json["reason"]), (&json!(-200), &json!("Cold")));
-    let off = post("write-offs", json!({"amount": euros(300), "kind": "bad_debt", "reason": "Gone"})).await;
+    let off = post("write-offs", json!({"amount": 300, "kind": "bad_debt", "reason": "Gone"})).await;
     assert_eq!(
         (off.status, &off.json["kind"], &off.json["write_off_kind"], &off.json["amount"]),
         (201, &json!("write_off"), &json!("bad_debt"), &json!(-300))
@@ -48,14 +54,15 @@ async fn a_charge_is_split_lowered_and_written_off_and_only_staff_reads_why() {
     );
     for (path, body, status, pointer) in [
         ("folio/lines/5/split", json!({"amount": 1_000}), 422, "/amount"),
-        ("folio/lines", json!({"discount": 1, "discount_percent": 1}), 400, "/discount_percent"),
-        ("folio/lines", json!({"discount_percent": 0}), 422, "/discount_percent"),
-        ("write-offs", json!({"amount": euros(2_801), "kind": "bad_debt"}), 422, "/amount"),
+        ("folio/discounts", json!({"amount": 1, "percent": 1}), 400, "/amount"),
+        ("folio/discounts", json!({}), 400, "/amount"),
+        ("folio/discounts", json!({"percent": 0}), 400, "/percent"),
+        ("write-offs", json!({"amount": 2_801, "kind": "bad_debt"}), 422, "/amount"),
         (
             "write-offs",
             json!({"amount": {"amount": 1, "currency": "USD"}, "kind": "bank_fee"}),
-            422,
-            "/amount/currency",
+            400,
+            "/amount",
         ),
     ] {
         let refused = post(path, body).await;
@@ -123,7 +130,7 @@ async fn a_reinstated_reservation_is_confirmed_to_its_guest() {
     assert_eq!(api.post(&client("partner"), &path, json!({})).await.status, 403);
     let back = api.send(&clerk(), "POST", &path, None, &[]).await;
     assert_eq!(
-        (&back.json["status"], &back.json["penalty"]),
+        (&back.json["status"], &back.json["fee"]),
         (&json!("confirmed"), &Value::Null),
         "{}",
         back.text

@@ -1,12 +1,14 @@
 //! The payer of folio lines, of a payment or of an invoice.
 
 use contracts::reservations::{self, PaidBy};
+use domain::{CompanyId, ReservationId, StayId};
 use edge::ApiError;
-use poem_openapi::{Enum, Object};
+use input::{Code, Faults, Input};
+
+use crate::Schema;
 
 /// The kind of a payer: the person who has booked, the guest of a room, or a company.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Input)]
 pub enum PayerKind {
     Booker,
     Guest,
@@ -14,75 +16,87 @@ pub enum PayerKind {
 }
 
 /// Who pays.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
-#[oai(skip_serializing_if_is_none)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Input)]
+#[input(check = Self::check_stay)]
 pub struct Payer {
+    #[input(flatten)]
+    party: RoutingPayer,
+    /// Of a `guest`: the stay.
+    stay_id: Option<StayId>,
+}
+
+/// Who pays new charges. A `guest` is the guest of each charge's stay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Input)]
+#[input(check = Self::check_company)]
+pub struct RoutingPayer {
     /// The lines of a `company` go to its account, and are no part of the reservation's balance.
-    pub kind: PayerKind,
-    /// Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
-    #[oai(validator(min_length = 1, max_length = 5))]
-    pub stay_id: Option<String>,
+    kind: PayerKind,
     /// Of a `company`.
-    #[oai(validator(max_length = 40))]
-    pub company_id: Option<String>,
+    company_id: Option<CompanyId>,
 }
 
 impl Payer {
-    /// The payer in the member `payer` of a request.
-    ///
-    /// # Errors
-    /// If its ids do not fit its kind.
-    pub fn into_contract(mut self) -> Result<reservations::Payer, ApiError> {
-        let stay = self.stay_id.take_if(|_| self.kind == PayerKind::Guest).and_then(|id| id.parse().ok());
-        Ok(match self.into_paid_by("/payer")? {
-            PaidBy::Booker => reservations::Payer::Booker,
-            PaidBy::Guests => reservations::Payer::Guest(
-                stay.ok_or_else(|| ApiError::invalid("/payer/stay_id", "a `guest` needs the id of a stay"))?,
-            ),
-            PaidBy::Company(company) => reservations::Payer::Company(company),
-        })
-    }
-
-    /// The payer of a routing, in the member at a JSON pointer.
-    ///
-    /// # Errors
-    /// If its ids do not fit its kind.
-    pub fn into_paid_by(self, at: &str) -> Result<PaidBy, ApiError> {
-        if self.stay_id.is_some() {
-            return Err(ApiError::invalid(
-                format!("{at}/stay_id"),
-                "only for a `guest`, and not in a routing",
-            ));
-        }
-        let pointer = format!("{at}/company_id");
-        match (self.kind, self.company_id) {
-            (PayerKind::Booker, None) => Ok(PaidBy::Booker),
-            (PayerKind::Guest, None) => Ok(PaidBy::Guests),
-            (PayerKind::Company, Some(id)) => crate::id_in_body(&id, &pointer).map(PaidBy::Company),
-            _ => Err(ApiError::invalid(pointer, "required for a `company`, and not allowed for others")),
-        }
-    }
-}
-
-impl From<PaidBy> for Payer {
-    fn from(paid_by: PaidBy) -> Self {
-        let (kind, company_id) = match paid_by {
-            PaidBy::Booker => (PayerKind::Booker, None),
-            PaidBy::Guests => (PayerKind::Guest, None),
-            PaidBy::Company(company) => (PayerKind::Company, Some(company.to_string())),
+    /// A payer of a reservation, in a response.
+    pub fn shown(reservation: ReservationId, payer: reservations::Payer) -> Schema<Self> {
+        let paid_by = match payer {
+            reservations::Payer::Booker => PaidBy::Booker,
+            reservations::Payer::Guest(_) => PaidBy::Guests,
+            reservations::Payer::Company(company) => PaidBy::Company(company),
         };
-        Self { kind, stay_id: None, company_id }
+        let stay_id = payer.stay().map(|number| StayId::new(reservation, number));
+        Schema(Self { party: paid_by.into(), stay_id })
+    }
+
+    /// The payer in the member `payer` of a request about a reservation.
+    ///
+    /// # Errors
+    /// 422 for a stay of another reservation.
+    pub fn into_contract(self, reservation: ReservationId) -> Result<reservations::Payer, ApiError> {
+        match (self.stay_id, self.party.company_id) {
+            (Some(stay), _) => {
+                crate::stay_in_body(reservation, stay, "/payer/stay_id").map(reservations::Payer::Guest)
+            }
+            (None, Some(company)) => Ok(reservations::Payer::Company(company)),
+            (None, None) => Ok(reservations::Payer::Booker),
+        }
+    }
+
+    pub fn is_company(&self) -> bool {
+        self.party.kind == PayerKind::Company
+    }
+
+    fn check_stay(&self, faults: &mut Faults) {
+        let is_guest = self.party.kind == PayerKind::Guest;
+        faults.require("stay_id", !is_guest || self.stay_id.is_some(), Code::new("missing"));
+        faults.allow_only_with(("stay_id", self.stay_id.is_some()), ("kind: guest", is_guest));
     }
 }
 
-impl From<reservations::Payer> for Payer {
-    fn from(payer: reservations::Payer) -> Self {
-        match payer {
-            reservations::Payer::Booker => PaidBy::Booker.into(),
-            reservations::Payer::Guest(stay) => {
-                Self { stay_id: Some(stay.to_string()), ..Self::from(PaidBy::Guests) }
-            }
-            reservations::Payer::Company(company) => PaidBy::Company(company).into(),
+impl RoutingPayer {
+    fn check_company(&self, faults: &mut Faults) {
+        let is_company = self.kind == PayerKind::Company;
+        faults.require("company_id", !is_company || self.company_id.is_some(), Code::new("missing"));
+        faults.allow_only_with(("company_id", self.company_id.is_some()), ("kind: company", is_company));
+    }
+}
+
+impl From<PaidBy> for RoutingPayer {
+    fn from(paid_by: PaidBy) -> Self {
+        let kind = match paid_by {
+            PaidBy::Booker => PayerKind::Booker,
+            PaidBy::Guests => PayerKind::Guest,
+            PaidBy::Company(_) => PayerKind::Company,
+        };
+        Self { kind, company_id: paid_by.company() }
+    }
+}
+
+impl From<RoutingPayer> for PaidBy {
+    fn from(payer: RoutingPayer) -> Self {
+        match (payer.kind, payer.company_id) {
+            (_, Some(company)) => Self::Company(company),
+            (PayerKind::Guest, None) => Self::Guests,
+            (_, None) => Self::Booker,
         }
     }
 }

@@ -23,7 +23,7 @@ impl Api {
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
-        /// `booker`, which is the default. For staff also `guest-` with the id of a stay, or the id of a company
+        /// `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
         #[oai(validator(min_length = 1, max_length = 64))]
         payer: Parameter<Option<String>>,
     ) -> Result<Pdf, ApiError> {
@@ -37,7 +37,11 @@ impl Api {
             contracts::staff_may(&reader, found.hotel, contracts::scope::RESERVATIONS_READ)
         });
         let wanted = payer.0.unwrap_or_else(|| Payer::Booker.to_string());
-        let named = found.folio.balances().into_keys().find(|one| one.to_string() == wanted);
+        let name = |one: &Payer| match one.stay() {
+            Some(stay) => domain::StayId::new(reservation, stay).to_string(),
+            None => one.to_string(),
+        };
+        let named = found.folio.balances().into_keys().find(|one| name(one) == wanted);
         let Some(payer) = named.filter(|one| is_staff || *one == Payer::Booker) else {
             return Err(Problem::new(&problem_types::NOT_FOUND)
                 .detail("The folio has no such payer.")

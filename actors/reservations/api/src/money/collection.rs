@@ -1,10 +1,12 @@
 //! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
 
-use api_types::scope;
+use api_types::{OptionalBody, scope};
 use contracts::reservations::{RequestPayment, RetryCharge, WaiveFees};
-use edge::{ApiError, IfMatch, OptionalJson, SignedIn, WithETag};
+use domain::input::PositiveAmount;
+use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use input::Input;
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
@@ -12,19 +14,19 @@ use crate::{Shared, Tag, expected_version};
 pub(crate) struct Api(pub Shared);
 
 /// A payment link to mail.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct PaymentLinkCreate {
-    /// By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
-    amount: Option<api_types::Money>,
+    /// In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
+    #[input(Option<PositiveAmount>)]
+    amount: Option<i64>,
 }
 
 /// A charge of the saved card.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct SavedCardCharge {
-    /// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
-    amount: Option<api_types::Money>,
+    /// A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
+    #[input(Option<PositiveAmount>)]
+    amount: Option<i64>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
@@ -44,13 +46,15 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        link: OptionalJson<PaymentLinkCreate>,
+        link: OptionalBody<PaymentLinkCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let amount =
-            link.0.and_then(|link| link.amount).map(|amount| amount.into_contract("/amount")).transpose()?;
         let call = caller.call();
+        let amount = match link.0.amount {
+            Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
+            None => None,
+        };
         let found = self.0.call(&call, RequestPayment { reservation, amount, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -61,7 +65,7 @@ impl Api {
     /// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
     ///
     /// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
-    /// hotel's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+    /// hotel's `card_incidentals_max_amount`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
     /// in the security log.
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(
@@ -70,16 +74,15 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        charge: OptionalJson<SavedCardCharge>,
+        charge: OptionalBody<SavedCardCharge>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let amount = charge
-            .0
-            .and_then(|charge| charge.amount)
-            .map(|amount| amount.into_contract("/amount"))
-            .transpose()?;
         let call = caller.call();
+        let amount = match charge.0.amount {
+            Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
+            None => None,
+        };
         let found = self.0.call(&call, RetryCharge { reservation, amount, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }

@@ -1,95 +1,62 @@
 //! Staff puts a bill right: write-offs, split charges, explained refunds, and reinstated cancellations.
 
-use api_types::{Money, Payer, Schema, scope};
+use api_types::{Body, OptionalBody, Payer, scope};
 use contracts::reservations::{
-    BeyondCredit, ExplainRefund, ExternalAmount, NewLine, PostLine, Reinstate, SplitLine, WriteOff,
-    WriteOffKind,
+    BeyondCredit, ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, Reinstate, SplitLine,
+    WriteOff, WriteOffInput,
 };
-use edge::{ApiError, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use domain::PaymentId;
+use domain::input::{Amount, PositiveAmount};
+use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
+use input::Input;
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Enum, Object, OpenApi};
 
-use super::postings::{problem_at, versioned};
+use super::postings::{created, problem_at};
 use crate::reservation::folio::{Folio, FolioLine};
-use crate::reservation::operations::line;
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
 /// A part of a guest's balance that the hotel gives up.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct WriteOffCreate {
-    /// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
-    amount: Money,
-    /// The expense.
-    kind: Schema<WriteOffKind>,
-    /// Only staff reads it, and it is erased with the guest.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: Option<String>,
+    #[input(flatten)]
+    part: WriteOffInput,
     /// The booker or a guest. By default the only one with a balance, or else the booker.
     payer: Option<Payer>,
 }
 
 /// The part to split off a charge.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct FolioLineSplit {
     /// In minor units, with its taxes. It must be less than the line's `amount`.
-    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
+    #[input(PositiveAmount)]
     amount: i64,
     /// The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
     payer: Option<Payer>,
 }
 
 /// The meaning of a refund that was made in the bank's dashboard.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct RefundExplain {
     /// One of the reservation's `unexplained_refunds`.
-    #[oai(validator(max_length = 40))]
-    payment_id: String,
+    payment_id: PaymentId,
     /// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
-    beyond_credit: Schema<BeyondCredit>,
-    /// The reason of the discount.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: Option<String>,
-}
-
-/// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
-/// `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
-/// which the hotel has paid back.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "ExternalAmount")]
-enum ExternalAmountKind {
-    Collected,
-    Fee,
-    Commission,
-    PaidBefore,
-    PaidBackInCash,
-    PaidBackByTransfer,
-    Paid,
+    beyond_credit: BeyondCredit,
+    #[input(flatten)]
+    why: ReasonInput,
 }
 
 /// The right value of an amount from another system.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
+#[derive(Input)]
 struct ExternalAmountCorrect {
     /// The amount to correct.
-    kind: ExternalAmountKind,
+    kind: ExternalAmount,
     /// Its whole new value in minor units, and not the difference. It can be 0.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    #[input(Amount)]
     amount: i64,
-}
-
-/// Why a cancellation is taken back.
-#[derive(Debug, Object)]
-#[oai(deny_unknown_fields)]
-struct ReservationReinstate {
-    /// It is kept as a note for staff.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: Option<String>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
@@ -110,25 +77,25 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<WriteOffCreate>,
+        new: Body<WriteOffCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let WriteOffCreate { amount, kind, reason, payer } = new.0;
+        let WriteOffCreate { part, payer } = new.0;
+        let call = caller.call();
         let request = WriteOff {
             reservation,
-            amount: amount.into_contract("/amount")?,
-            kind: kind.0,
-            reason: line(reason, "/reason")?,
-            payer: payer.map(Payer::into_contract).transpose()?,
+            amount: self.0.money(&call, reservation, part.amount).await?,
+            kind: part.kind,
+            reason: part.why.reason,
+            payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
             expect: expected_version(if_match.0.as_ref())?,
         };
-        let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
-        Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
+        Ok(created(self.0.call(&call, request).await?))
     }
 
     /// Split a charge
     ///
-    /// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
+    /// An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes and its discounts. A night or
     /// an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
     /// discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
     /// and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
@@ -144,16 +111,17 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        /// The `number` of the line
+        /// The line
         line_number: Path<u32>,
-        part: Json<FolioLineSplit>,
+        part: Body<FolioLineSplit>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let FolioLineSplit { amount, payer } = part.0;
+        let reservation = api_types::id_in_path(&reservation_id)?;
         let request = SplitLine {
-            reservation: api_types::id_in_path(&reservation_id)?,
+            reservation,
             line: line_number.0,
             amount,
-            payer: payer.map(Payer::into_contract).transpose()?,
+            payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
             expect: expected_version(if_match.0.as_ref())?,
         };
         let changed = self.0.call(&caller.call(), request).await?;
@@ -175,14 +143,14 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        choice: Json<RefundExplain>,
+        choice: Body<RefundExplain>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let RefundExplain { payment_id, beyond_credit, reason } = choice.0;
+        let RefundExplain { payment_id, beyond_credit, why } = choice.0;
         let request = ExplainRefund {
             reservation: api_types::id_in_path(&reservation_id)?,
-            payment: api_types::id_in_body(&payment_id, "/payment_id")?,
-            beyond_credit: beyond_credit.0,
-            reason: line(reason, "/reason")?,
+            payment: payment_id,
+            beyond_credit,
+            reason: why.reason,
             expect: expected_version(if_match.0.as_ref())?,
         };
         let call = caller.call();
@@ -209,13 +177,13 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<ExternalAmountCorrect>,
+        new: Body<ExternalAmountCorrect>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let ExternalAmountCorrect { kind, amount } = new.0;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let request = PostLine {
             expect: expected_version(if_match.0.as_ref())?,
-            ..PostLine::new(reservation, NewLine::External { kind: kind.into(), amount })
+            ..PostLine::new(reservation, NewLine::External { kind, amount })
         };
         let changed = self.0.call(&caller.call(), request).await?.reservation;
         Ok(WithETag::new(changed.version.into(), changed.into()))
@@ -227,7 +195,7 @@ impl Api {
     /// apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
     /// is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
     /// the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
-    /// Repeating it changes nothing.
+    /// The `reason` is kept as a note for staff. Repeating it changes nothing.
     #[oai(
         path = "/reservations/:reservation_id/reinstate",
         method = "post",
@@ -239,11 +207,11 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        why: OptionalJson<ReservationReinstate>,
+        why: OptionalBody<ReasonInput>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let request = Reinstate {
             reservation: api_types::id_in_path(&reservation_id)?,
-            reason: line(why.0.and_then(|why| why.reason), "/reason")?,
+            reason: why.0.reason,
             expect: expected_version(if_match.0.as_ref())?,
         };
         let call = caller.call();

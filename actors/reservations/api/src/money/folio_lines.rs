@@ -16,7 +16,7 @@ impl Api {
     /// List the folio lines of a hotel
     ///
     /// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
-    /// changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes.
+    /// changed. `reservation_id` and `line_number` identify a line. Only its `invoice_id` ever changes.
     #[oai(path = "/hotels/:hotel_id/folio-lines", method = "get", operation_id = "listFolioLines")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(

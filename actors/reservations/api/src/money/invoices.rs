@@ -1,15 +1,17 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Balance, Buyer, Money, Payer, scope};
+use api_types::{Balance, Body, Money, Payer, Schema, scope};
 use contracts::reservations::{
-    self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
-    ListInvoices, ListReservationInvoices,
+    self, Buyer, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
+    LineNumbers, ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
+use domain::input::{Amount, Language};
 use edge::{
     ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
     Xml,
 };
+use input::{Input, Int};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
@@ -22,24 +24,25 @@ use ::reservations::{Described, described, invoice_file_name, invoice_pdf};
 pub(crate) struct Api(pub Shared);
 
 /// An invoice to issue.
-#[derive(Object)]
+#[derive(Input)]
 struct InvoiceCreate {
     /// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
     buyer: Option<Buyer>,
-    /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+    /// The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
     /// are invoiced on its account.
     payer: Option<Payer>,
     /// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
-    #[oai(validator(min_items = 1, max_items = 4000))]
-    lines: Option<Vec<u32>>,
-    /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
-    paid: Option<Money>,
+    #[input(Option<LineNumbers>)]
+    line_numbers: Option<Vec<u32>>,
+    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+    #[input(Option<Amount>)]
+    prepaid_amount: Option<i64>,
     /// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
     /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
-    #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
+    #[input(Option<Int<0, 180>>)]
     payment_days: Option<u8>,
-    /// The language of the document, a tag of BCP 47; by default the guest's.
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    /// The language of the document, such as `de` or `pt-PT`; by default the guest's.
+    #[input(Option<Language>)]
     language: Option<String>,
 }
 
@@ -79,13 +82,13 @@ pub(crate) struct Invoice {
     /// Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
     has_xml: bool,
     /// Absent if it is `simplified`, and once its retention period is over.
-    buyer: Option<Buyer>,
+    buyer: Option<Schema<Buyer>>,
     /// The payer of its charges.
-    payer: Payer,
+    payer: Schema<Payer>,
     /// Equal charges share a line.
     lines: Vec<InvoiceLine>,
     /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
-    folio_lines: Vec<u32>,
+    folio_line_numbers: Vec<u32>,
     /// One for each rate.
     vat: Vec<InvoiceVat>,
     /// The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
@@ -108,6 +111,8 @@ pub(crate) struct Invoice {
     hash: String,
     /// The `hash` of the hotel's previous document; zeros for the first.
     previous_hash: String,
+    /// Whether it is marked as a test. Tests have their own series of numbers.
+    test: bool,
     /// When it was issued or imported, or last changed.
     updated_at: edge::Instant,
 }
@@ -129,13 +134,13 @@ struct InvoiceLine {
     /// In minor units; negative for a discount or a reversal.
     net_amount: i64,
     /// The rate of VAT; absent if it is not subject to VAT.
-    percent: Option<f64>,
-    /// If the line is a service charge or a tax other than VAT: its name.
-    tax_name: Option<String>,
-    /// With `tax_name`: `sales`, `service_charge` or `tourist`.
-    tax_kind: Option<String>,
-    /// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
-    tax_percent: Option<f64>,
+    vat_percent: Option<f64>,
+    /// If the line itself is a service charge or a tax other than VAT: its name.
+    levy_name: Option<String>,
+    /// With `levy_name`: `sales`, `service_charge` or `tourist`.
+    levy_kind: Option<String>,
+    /// With `levy_name`: its rate. Absent for a tax with an amount for each person and night.
+    levy_percent: Option<f64>,
 }
 
 /// A payment, or the part of one, that an invoice settles.
@@ -144,7 +149,7 @@ struct InvoicePayment {
     /// The date of its posting.
     date: edge::Date,
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-    paid_by: String,
+    payment_method: String,
     /// In minor units, less its refunds.
     amount: i64,
 }
@@ -175,17 +180,17 @@ impl From<InvoiceStatus> for Invoice {
             to: api_types::date(line.dates.1),
             quantity: line.quantity,
             net_amount: line.net,
-            percent: line.rate.map(Percent::to_f64),
-            tax_name: match &line.item {
+            vat_percent: line.rate.map(Percent::to_f64),
+            levy_name: match &line.item {
                 reservations::FolioItem::Tax { name, .. } => line.tax.map(|_| name.clone()),
                 _ => None,
             },
-            tax_kind: line.tax.map(|tax| tax.kind.as_str().to_owned()),
-            tax_percent: line.tax.and_then(|tax| tax.rate).map(Percent::to_f64),
+            levy_kind: line.tax.map(|tax| tax.kind.as_str().to_owned()),
+            levy_percent: line.tax.and_then(|tax| tax.rate).map(Percent::to_f64),
         };
         let payment = |one: &reservations::InvoicePayment| InvoicePayment {
             date: api_types::date(one.date),
-            paid_by: one.method.as_str().to_owned(),
+            payment_method: one.method.as_str().to_owned(),
             amount: one.amount,
         };
         let vat = |vat: &reservations::VatAmount| InvoiceVat {
@@ -208,8 +213,9 @@ impl From<InvoiceStatus> for Invoice {
             simplified: content.form == reservations::InvoiceForm::Simplified,
             has_xml: content.has_xml(),
             lines: described(&invoice).into_iter().map(line).collect(),
-            folio_lines,
-            payer: payer.into(),
+            folio_line_numbers: folio_lines,
+            // A company's invoice has no reservation, and its payer has no stay.
+            payer: Payer::shown(content.subject.reservation().unwrap_or(domain::ReservationId(0)), payer),
             vat: content.vat.iter().map(vat).collect(),
             rounding: Balance::new(content.rounding(), content.currency),
             total: Money::new(content.total, content.currency),
@@ -220,6 +226,7 @@ impl From<InvoiceStatus> for Invoice {
             cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
             credit_note_id: credit_note.map(|note| note.id.to_string()),
             hash: hexadecimal(invoice.hash),
+            test: content.is_test,
             previous_hash: hexadecimal(content.previous_hash),
             updated_at: updated_at.into(),
             buyer: invoice.buyer().cloned().map(Into::into),
@@ -241,22 +248,19 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        new: Json<InvoiceCreate>,
+        new: Body<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let InvoiceCreate { buyer, payer, lines, paid, payment_days, language } = new.0;
-        let buyer = buyer.map(Buyer::into_contract).transpose()?.unwrap_or_default();
-        let reservations::Reservation { hotel, currency, .. } =
-            self.0.call(&caller.call(), GetReservation { reservation }).await?;
-        let paid = paid.map(|paid| paid.amount_in(currency, "/paid")).transpose()?;
+        let InvoiceCreate { buyer, payer, line_numbers, prepaid_amount, payment_days, language } = new.0;
+        let hotel = self.0.call(&caller.call(), GetReservation { reservation }).await?.hotel;
         let letterhead = guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string();
         let request = IssueInvoice {
             reservation,
-            buyer,
-            payer: payer.map(Payer::into_contract).transpose()?,
-            lines,
-            paid,
+            buyer: buyer.unwrap_or_default(),
+            payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
+            lines: line_numbers,
+            paid: prepaid_amount,
             payment_days,
             language,
             is_test: self.0.links.sandbox,

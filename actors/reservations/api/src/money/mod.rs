@@ -6,4 +6,5 @@ pub(super) mod corrections;
 pub(super) mod folio_lines;
 pub(super) mod invoices;
 pub(super) mod missing_invoices;
+pub(super) mod payers;
 pub(super) mod postings;

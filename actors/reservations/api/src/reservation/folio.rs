@@ -1,14 +1,15 @@
 //! Folios in responses.
 
-use api_types::{Balance, Payer, Schema, Tax};
+use api_types::{Balance, Payer, RoutingPayer, Schema, Tax};
 use contracts::reservations::{self, FolioItem, Reservation, WriteOffKind};
+use domain::{ReservationId, StayId};
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
 /// The account of a reservation.
 #[derive(Debug, Clone, Object)]
 pub struct Folio {
-    /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    /// In the order of their posting. Lines are only appended: a correction is a line that reverses another.
     pub lines: Vec<FolioLine>,
     /// The sum of the lines that no company pays.
     pub balance: Balance,
@@ -24,7 +25,7 @@ pub struct Folio {
 #[derive(Debug, Clone, Object)]
 pub struct FolioPayer {
     /// The payer.
-    pub payer: Payer,
+    pub payer: Schema<Payer>,
     /// The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account, not here.
     pub balance: Balance,
 }
@@ -33,9 +34,9 @@ pub struct FolioPayer {
 #[derive(Debug, Clone, Object)]
 pub struct FolioRouting {
     /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
-    pub room_charges: Payer,
+    pub room_charges: Schema<RoutingPayer>,
     /// Extras, incidentals, and taxes that are paid at the hotel.
-    pub other_charges: Payer,
+    pub other_charges: Schema<RoutingPayer>,
 }
 
 /// The subject of a line.
@@ -61,7 +62,7 @@ pub enum FolioLineKind {
 #[oai(skip_serializing_if_is_none)]
 pub struct FolioLine {
     /// Counts the lines, from 1.
-    pub number: u32,
+    pub line_number: u32,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
     /// former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost. A `write_off`
     /// changes the balance, but no revenue or tax. Two lines of the kind `share` pass a part of a night or an extra to another payer.
@@ -79,11 +80,11 @@ pub struct FolioLine {
     /// The stay that it is for; absent if it is for the whole booking.
     pub stay_id: Option<String>,
     /// Who pays the charge, or for whom the payment or refund is.
-    pub payer: Payer,
+    pub payer: Schema<Payer>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
-    pub moved_from: Option<u32>,
+    pub moved_from_line_number: Option<u32>,
     /// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
-    pub split_from: Option<u32>,
+    pub split_from_line_number: Option<u32>,
     /// The expense of a write-off. Only for staff.
     pub write_off_kind: Option<Schema<WriteOffKind>>,
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
@@ -91,12 +92,12 @@ pub struct FolioLine {
     /// The payment, of a payment, a refund or a chargeback.
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
-    pub reverses: Option<u32>,
+    pub reverses_line_number: Option<u32>,
     /// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these parts.
     pub reduces: Option<Vec<FolioReduction>>,
     /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
     /// of its first line. A share follows in the same way, and its positive line always has this number.
-    pub replaces: Option<u32>,
+    pub replaces_line_number: Option<u32>,
     /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a hotel's lines.
     pub reason: Option<String>,
     /// The reference with which it was posted.
@@ -105,9 +106,9 @@ pub struct FolioLine {
     pub invoice_id: Option<String>,
     /// When it was posted.
     pub posted_at: edge::Instant,
-    /// The reservation. Only in the list of a hotel's lines.
+    /// The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
     pub reservation_id: Option<String>,
-    /// The currency of its amounts. Only in the list of a hotel's lines.
+    /// The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
     pub currency: Option<String>,
     /// Of a gift voucher or a tip, which is no revenue.
     pub liability: Option<api_types::Schema<domain::Liability>>,
@@ -117,7 +118,7 @@ pub struct FolioLine {
 #[derive(Debug, Clone, Object)]
 pub struct FolioReduction {
     /// The number of the charge's line.
-    pub number: u32,
+    pub line_number: u32,
     /// In minor units, with its taxes and with the sign of the discount.
     pub amount: i64,
 }
@@ -142,7 +143,7 @@ impl Folio {
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
             let invoice_id = reservation.invoice_of_line(number).map(|id| id.to_string());
-            let shown = FolioLine::new(number, line.clone(), invoice_id);
+            let shown = FolioLine::new(reservation.id, number, line.clone(), invoice_id);
             if is_staff {
                 FolioLine { reason: line.reason.clone(), ..shown }
             } else {
@@ -150,7 +151,7 @@ impl Folio {
             }
         };
         let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
-            payer: payer.into(),
+            payer: Payer::shown(reservation.id, payer),
             balance: Balance::new(sum, reservation.currency),
         };
         let routing = reservation.folio.routing;
@@ -163,15 +164,20 @@ impl Folio {
             due_on_account: Balance::new(on_account, reservation.currency),
             payers: payers.map(payer).collect(),
             routing: FolioRouting {
-                room_charges: routing.rooms.into(),
-                other_charges: routing.others.into(),
+                room_charges: Schema(routing.rooms.into()),
+                other_charges: Schema(routing.others.into()),
             },
         }
     }
 }
 
 impl FolioLine {
-    fn new(number: u32, line: reservations::FolioLine, invoice_id: Option<String>) -> Self {
+    fn new(
+        reservation: ReservationId,
+        number: u32,
+        line: reservations::FolioLine,
+        invoice_id: Option<String>,
+    ) -> Self {
         let kind = match &line.item {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
             FolioItem::Extra { .. } => FolioLineKind::Extra,
@@ -189,13 +195,15 @@ impl FolioLine {
             | FolioItem::Collected => FolioLineKind::PaidElsewhere,
             FolioItem::Chargeback { .. } => FolioLineKind::Chargeback,
         };
-        let share =
-            |share: &reservations::Reduction| FolioReduction { number: share.line, amount: share.amount };
+        let share = |share: &reservations::Reduction| FolioReduction {
+            line_number: share.line,
+            amount: share.amount,
+        };
         Self {
-            number,
+            line_number: number,
             kind,
             reduces: (!line.reduces.is_empty()).then(|| line.reduces.iter().map(share).collect()),
-            replaces: line.replaces,
+            replaces_line_number: line.replaces,
             reason: None,
             date: api_types::date(line.date),
             description: guest_texts::folio_text(Locale::DEFAULT, &line.item, line.amount),
@@ -209,17 +217,17 @@ impl FolioLine {
                 _ => None,
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
-            stay_id: line.stay.map(|stay| stay.to_string()),
-            payer: line.payer.into(),
-            moved_from: line.moved_from,
-            split_from: line.split_from,
+            stay_id: line.stay.map(|stay| StayId::new(reservation, stay).to_string()),
+            payer: Payer::shown(reservation, line.payer),
+            moved_from_line_number: line.moved_from,
+            split_from_line_number: line.split_from,
             liability: line.liability.map(api_types::Schema),
             write_off_kind: if let FolioItem::WriteOff { kind } = line.item {
                 Some(kind.into())
             } else {
                 None
             },
-            reverses: line.reverses,
+            reverses_line_number: line.reverses,
             reference: line.reference.map(|reference| reference.text),
             invoice_id,
             posted_at: line.posted_at.into(),
@@ -234,7 +242,12 @@ impl From<reservations::ListedLine> for FolioLine {
         Self {
             reservation_id: Some(listed.reservation.to_string()),
             currency: Some(listed.currency.to_string()),
-            ..Self::new(listed.number, listed.line, listed.invoice.map(|id| id.to_string()))
+            ..Self::new(
+                listed.reservation,
+                listed.number,
+                listed.line,
+                listed.invoice.map(|id| id.to_string()),
+            )
         }
     }
 }

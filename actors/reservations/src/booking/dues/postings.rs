@@ -2,14 +2,15 @@
 
 use contracts::events::SecurityKind;
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, DiscountSize, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
-    LineReference, NewLine, PostLine, PostedLine, REASON_CHARS_MAX, Refusal, Reservation, ReverseLine,
-    Status, StayState, StayStatus,
+    DESCRIPTION_CHARS_MAX, DiscountSize, FolioItem, FolioLine, GetFolioLine, InvalidField,
+    LINE_REFERENCE_CHARS_MAX, LineReference, ListedLine, NewLine, PostLine, PostedLine, REASON_CHARS_MAX,
+    Refusal, Reservation, ReverseLine, Status, StayState, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
 use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Money, Percent, ReservationId};
-use group::Turn;
+use group::{Turn, View};
+use protocol::Principal;
 
 use super::collect::require_idle;
 use super::discounts;
@@ -19,7 +20,7 @@ use crate::booking::{author, find_with_scope, require_guest, save};
 use crate::folio::payment::leave_to_staff;
 use crate::folio::{self, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
-use crate::state::HOTELS;
+use crate::state::{HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock, money_log};
 
 const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 });
@@ -180,6 +181,22 @@ pub(crate) fn reverse_line(
         leave_to_staff(&mut reservation, due);
     }
     Ok(sign(turn, reservation, since, reason, posting))
+}
+
+pub(crate) fn get_line(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetFolioLine,
+) -> Result<ListedLine, Refusal> {
+    let may = |found: &Reservation, scope| contracts::staff_may(caller, found.hotel, scope);
+    let found = view.get(&RESERVATIONS, &request.reservation).filter(|found| may(found, scope::FOLIO_WRITE));
+    let found = found.ok_or(Refusal::NoSuchReservation)?;
+    let is_shown = |line: &&FolioLine| {
+        line.by.as_deref() == Some(caller.effective_subject()) || may(&found, scope::RESERVATIONS_READ)
+    };
+    let line = found.folio.line(request.line).filter(is_shown).ok_or(Refusal::NoSuchLine)?.clone();
+    let invoice = found.invoice_of_line(request.line);
+    Ok(ListedLine { reservation: found.id, number: request.line, line, currency: found.currency, invoice })
 }
 
 fn find(

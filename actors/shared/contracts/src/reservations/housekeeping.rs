@@ -1,10 +1,11 @@
 //! The minibar and the faults of a room. No request or reply names a guest or a reservation.
 
 use domain::{Date, ExtraId, HotelId, RoomId};
+use input::{Input, Text};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Signature;
+use super::{REASON_CHARS_MAX, Signature};
 
 /// The most open faults of a room.
 pub const ROOM_FAULTS_MAX: usize = 10;
@@ -17,6 +18,15 @@ pub struct RoomFault {
     /// Unique in the room.
     pub description: String,
     pub signature: Signature,
+}
+
+/// Something in a room that needs repair.
+#[derive(Debug, Clone, Input)]
+#[input(name = "RoomFaultReport")]
+pub struct FaultInput {
+    /// What is wrong. It identifies the fault in its room.
+    #[input(Text<1, REASON_CHARS_MAX>)]
+    pub description: String,
 }
 
 /// Reports a fault to the front desk. Repeating it changes nothing.

@@ -3,6 +3,7 @@
 use domain::{
     CompanyId, Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId, TaxKind,
 };
+use input::{Input, Text};
 use protocol::{Access, Personal, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
@@ -181,13 +182,18 @@ pub struct Seller {
 }
 
 /// The company or person that an invoice is addressed to.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct Buyer {
+    /// The company or person.
+    #[input(Text<1, { super::INVOICE_NAME_CHARS_MAX }>)]
     pub name: String,
+    #[input(flatten)]
     pub address: PostalAddress,
-    /// The VAT id or another tax number.
+    /// The VAT id with its country prefix, or another tax number.
+    #[input(Option<Text<0, { super::VAT_ID_CHARS_MAX }>>)]
     pub vat_id: Option<String>,
     /// The buyer's order number or cost centre.
+    #[input(Option<Text<0, 100>>)]
     pub reference: Option<String>,
 }
 

@@ -43,8 +43,13 @@ impl PortalMoney {
     }
 }
 
-/// An amount of a booking from another system that staff can [correct](super::NewLine::External).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
+/// `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
+/// which the hotel has paid back.
+///
+/// Staff can [correct](super::NewLine::External) it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ExternalAmountKind")]
 pub enum ExternalAmount {
     /// [`Reservation::portal_fee`]. A portal that collects the whole price owes it.
     Fee,

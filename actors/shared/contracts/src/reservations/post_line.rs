@@ -4,7 +4,7 @@ use domain::{ExtraId, Percent, ReservationId};
 use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{DiscountSize, Payer, Reservation};
+use super::{DiscountSize, ListedLine, Payer, Reservation};
 
 /// The longest description of an incidental, in characters.
 pub const DESCRIPTION_CHARS_MAX: usize = 100;
@@ -84,6 +84,14 @@ pub enum NewLine {
         kind: super::ExternalAmount,
         amount: i64,
     },
+}
+
+/// Reads one line. A caller who may not read the reservation finds only its own lines.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ListedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
+pub struct GetFolioLine {
+    pub reservation: ReservationId,
+    pub line: u32,
 }
 
 /// Reverses a line that [is reversible](super::FolioLine::is_reversible), and returns the reversing line. Repeating it changes nothing.

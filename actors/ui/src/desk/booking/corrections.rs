@@ -1,31 +1,21 @@
 //! Staff puts a bill right: writes off a balance, splits a charge, reverses a line, or takes a cancellation back.
 
 use contracts::reservations::{
-    Payer, REASON_CHARS_MAX, Reinstate, ReverseLine, SplitLine, Status, WriteOff, WriteOffKind,
+    LineNumber, Payer, ReasonInput, Reinstate, ReverseLine, SplitLine, Status, WriteOff, WriteOffInput,
+    WriteOffKind,
 };
 use domain::Money;
-use input::{Input, Int, Text};
+use domain::input::PositiveAmount;
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::bill::{Bill, Tab};
-use super::money::PositiveAmount;
 use super::postings::with_credit;
 use super::{Opened, outcome};
 use crate::desk::outcome::redirect;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
-
-type LineNumber = Int<1, 1_000_000>;
-
-#[derive(Clone, Input)]
-struct NewWriteOff {
-    #[input(PositiveAmount)]
-    amount: i64,
-    kind: WriteOffKind,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
-}
 
 #[derive(Clone, Input)]
 struct Split {
@@ -40,14 +30,8 @@ struct Split {
 struct Reversal {
     #[input(LineNumber)]
     line: u32,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
-}
-
-#[derive(Clone, Input)]
-struct Reinstatement {
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
+    #[input(flatten)]
+    why: ReasonInput,
 }
 
 #[derive(Serialize)]
@@ -76,7 +60,7 @@ pub(super) fn write_off_form(bill: &Bill<'_>) -> Option<WriteOffView> {
         };
         Choice::new(kind.as_str(), text!(locale, key))
     };
-    let mut form = Form::<NewWriteOff>::new(bill.context);
+    let mut form = Form::<WriteOffInput>::new(bill.context);
     form.fill("/amount", format::amount_field(locale, amount, reservation.currency));
     if is_credit {
         form.offer("/kind", [choice(WriteOffKind::Rounding)]);
@@ -109,7 +93,8 @@ pub(super) fn split_form(bill: &Bill<'_>, payers: Vec<Choice>) -> Option<SplitVi
 }
 
 pub(super) fn reversal_form(context: &PageContext, line: u32) -> FormView {
-    Form::showing(context, Reversal { line, reason: None }).view_for(format!("reverse-{line}"))
+    Form::showing(context, Reversal { line, why: ReasonInput { reason: None } })
+        .view_for(format!("reverse-{line}"))
 }
 
 pub(super) fn reinstate_form(
@@ -120,7 +105,7 @@ pub(super) fn reinstate_form(
         && reservation.was_confirmed()
         && reservation.booker.erased_at.is_none()
         && desk.today < reservation.departure();
-    is_possible.then(|| Form::<Reinstatement>::new(context).view_for("reinstate"))
+    is_possible.then(|| Form::<ReasonInput>::new(context).view_for("reinstate"))
 }
 
 #[handler]
@@ -130,8 +115,10 @@ pub(in crate::desk) async fn write_off(
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
     let tab = Tab::of(&context)?;
-    let mut form = Form::<NewWriteOff>::new(&context);
-    if let Some(NewWriteOff { amount, kind, reason }) = form.submitted(&context, &fields)? {
+    let mut form = Form::<WriteOffInput>::new(&context);
+    if let Some(WriteOffInput { amount, kind, why: ReasonInput { reason } }) =
+        form.submitted(&context, &fields)?
+    {
         let amount = Money::new(amount, opened.reservation.currency);
         let reservation = opened.reservation.id;
         let request = WriteOff { reservation, amount, kind, reason, payer: Some(tab.payer), expect: None };
@@ -168,7 +155,7 @@ pub(in crate::desk) async fn reverse(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let Reversal { line, reason } = Form::of_button(&context, &fields)?;
+    let Reversal { line, why: ReasonInput { reason } } = Form::of_button(&context, &fields)?;
     let back = opened.tab_href(Tab::of(&context)?.payer);
     let request = ReverseLine { reservation: opened.reservation.id, line, reason, expect: None };
     let reversed = context.client().call(&opened.desk.call, request).await;
@@ -182,7 +169,7 @@ pub(in crate::desk) async fn reinstate(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let Reinstatement { reason } = Form::of_button(&context, &fields)?;
+    let ReasonInput { reason } = Form::of_button(&context, &fields)?;
     let request = Reinstate { reservation: opened.reservation.id, reason, expect: None };
     let reinstated = context.client().call(&opened.desk.call, request).await;
     let done = reinstated.map(|_| text!(context.locale, "desk-booking-reinstated"));

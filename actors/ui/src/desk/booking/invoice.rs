@@ -1,14 +1,13 @@
 //! The invoices of one payer. An invoice can have some of the payer's charges only.
 
 use contracts::reservations::{
-    Buyer, FolioLine, GetInvoice, GetRegistrationForms, INVOICE_NAME_CHARS_MAX, InvalidField, InvoiceStatus,
-    IssueCreditNote, IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation,
-    VAT_ID_CHARS_MAX,
+    Buyer, FolioLine, GetInvoice, GetRegistrationForms, InvalidField, InvoiceStatus, IssueCreditNote,
+    IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation,
 };
 use domain::InvoiceId;
-use domain::input::{Amount, Country};
+use domain::input::Amount;
 use group::Failure;
-use input::{Input, Int, Text};
+use input::{Input, Int};
 use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -26,20 +25,8 @@ use crate::parts::registration::countries;
 struct NewInvoice {
     #[input(Ticked)]
     lines: Vec<String>,
-    #[input(Text<1, INVOICE_NAME_CHARS_MAX>)]
-    name: String,
-    #[input(Text<1, 200>)]
-    street: String,
-    #[input(Text<0, 20>, default)]
-    postcode: String,
-    #[input(Text<1, 120>)]
-    city: String,
-    #[input(Country)]
-    country: String,
-    #[input(Option<Text<0, VAT_ID_CHARS_MAX>>)]
-    vat_id: Option<String>,
-    #[input(Option<Text<0, 100>>)]
-    reference: Option<String>,
+    #[input(flatten)]
+    buyer: Buyer,
     #[input(Option<Amount>)]
     paid: Option<i64>,
     #[input(Option<Int<0, 180>>)]
@@ -145,20 +132,18 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         let whole = context.find(&desk.call, GetInvoice { invoice: note.invoice.content.id }).await?;
         earlier_buyer = whole.status.invoice.buyer().cloned();
     }
-    let Buyer { name, address, vat_id, reference } = match earlier_buyer {
+    let buyer = match earlier_buyer {
         Some(buyer) => buyer,
         None => usual_buyer(&context, &opened, payer).await?,
     };
-    let PostalAddress { street, postcode, city, country } = address;
-    let may_omit_address = street.is_empty()
+    let may_omit_address = buyer.address.street.is_empty()
         && reservation.missing_invoices().iter().any(|one| one.payer == payer && one.date < desk.today);
     let language =
         Language::of_tag(&reservation.booker.details.language).unwrap_or(locale.language).code().to_owned();
     let lines = Vec::new();
     let paid = None;
     let days = None;
-    let usual =
-        NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language };
+    let usual = NewInvoice { lines, buyer, paid, days, language };
     let mut form = Form::<NewInvoice>::showing(&context, usual);
     if let Some(new) = form.submitted(&context, &fields)?
         && let Some(status) = issue(&bill, new, &mut form).await?
@@ -241,14 +226,13 @@ async fn issue(
     new: NewInvoice,
     form: &mut FormState,
 ) -> Result<Option<InvoiceStatus>, PageError> {
-    let NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language } =
-        new;
+    let NewInvoice { lines, buyer, paid, days, language } = new;
     let context = bill.context;
     let desk = bill.desk;
     let locale = bill.context.locale;
     let request = IssueInvoice {
         reservation: bill.reservation.id,
-        buyer: Buyer { name, address: PostalAddress { street, postcode, city, country }, vat_id, reference },
+        buyer,
         payer: Some(bill.tab.payer),
         lines: Some(bill::numbers(&lines)),
         paid,

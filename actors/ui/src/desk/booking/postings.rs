@@ -3,17 +3,15 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, DiscountSize, ExternalAmount, MoveLines, NewLine, PaidBy, Payer, PostLine,
-    REASON_CHARS_MAX, Reservation, Routing, SetRouting, StayStatus,
+    ChargeInput, DiscountInput, ExternalAmount, ListedItemInput, MoveLines, NewLine, PaidBy, Payer, PostLine,
+    Reservation, Routing, SetRouting, StayStatus, TaxWaiverInput,
 };
 use domain::input::Amount;
-use domain::{ExtraId, Percent};
-use input::{Input, Int, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::bill::{self, Bill, MayBeTicked, Tab, Ticked};
-use super::money::PositiveAmount;
 use super::{Opened, StayNumber, corrections};
 use crate::desk::outcome::redirect;
 use crate::kit::form::{Choice, FormState};
@@ -26,34 +24,24 @@ const BUTTONS_MAX: usize = 12;
 struct NewCharge {
     #[input(Option<StayNumber>)]
     stay: Option<u16>,
-    #[input(Text<1, DESCRIPTION_CHARS_MAX>)]
-    description: String,
-    #[input(PositiveAmount)]
-    amount: i64,
-    tax: Option<Percent>,
+    #[input(flatten)]
+    charge: ChargeInput,
 }
 
 #[derive(Clone, Input)]
 struct NewExtra {
     #[input(Option<StayNumber>)]
     stay: Option<u16>,
-    extra: ExtraId,
-    #[input(Int<1, 1_000>, default = 1)]
-    quantity: u32,
-    /// Of a gift voucher or a tip. It replaces the quantity.
-    #[input(Option<PositiveAmount>)]
-    amount: Option<i64>,
+    #[input(flatten)]
+    item: ListedItemInput,
 }
 
 #[derive(Clone, Input)]
 struct NewDiscount {
     #[input(Option<StayNumber>)]
     stay: Option<u16>,
-    #[input(Option<PositiveAmount>)]
-    amount: Option<i64>,
-    percent: Option<Percent>,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
+    #[input(flatten)]
+    discount: DiscountInput,
     #[input(MayBeTicked, default)]
     lines: Vec<String>,
 }
@@ -62,10 +50,8 @@ struct NewDiscount {
 struct NewWaiver {
     #[input(Option<StayNumber>)]
     stay: Option<u16>,
-    #[input(Int<1, 1_000>, default = 1)]
-    persons: u32,
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    reason: String,
+    #[input(flatten)]
+    waiver: TaxWaiverInput,
 }
 
 #[derive(Clone, Input)]
@@ -140,7 +126,7 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         .filter(|_| hotel.currency == reservation.currency)
         .collect();
     extra.offer(
-        "/extra",
+        "/extra_id",
         items.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
     );
     let buttons = items.iter().filter(|one| !one.is_compulsory && one.amount > 0).take(BUTTONS_MAX);
@@ -197,9 +183,9 @@ fn offer_taxes(form: &mut FormState, context: &PageContext, hotel: &domain::Hote
     let label = crate::parts::hotel::taxes::label;
     let mut choices: Vec<_> =
         taxes.into_iter().map(|tax| Choice::new(tax.rate.to_f64(), label(locale, tax))).collect();
-    choices.push(Choice::new("", text!(locale, "settings-no-tax")));
-    form.fill("/tax", choices[0].value.clone());
-    form.offer("/tax", choices);
+    choices.push(Choice::new(0, text!(locale, "settings-no-tax")));
+    form.fill("/tax_percent", choices[0].value.clone());
+    form.offer("/tax_percent", choices);
 }
 
 /// The form that exempts guests from tourist tax, if a room owes any.
@@ -248,29 +234,6 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
     })
 }
 
-/// The stay and the line. `None` unless there is either an amount or a percentage, which the form then says.
-fn discount_line(
-    context: &PageContext,
-    new: NewDiscount,
-    form: &mut FormState,
-) -> Option<(Option<u16>, NewLine)> {
-    let size = match (new.amount, new.percent) {
-        (Some(amount), None) => DiscountSize::Amount { amount },
-        (None, Some(percent)) if percent.millionths() == 0 => {
-            form.reject("/percent", text!(context.locale, "desk-bill-percent-zero"));
-            return None;
-        }
-        (None, Some(percent)) => DiscountSize::Percent { percent },
-        _ => {
-            form.reject("/amount", text!(context.locale, "desk-bill-amount-or-percent"));
-            return None;
-        }
-    };
-    // Ticked charges go before the room.
-    let stay = new.stay.filter(|_| new.lines.is_empty());
-    Some((stay, NewLine::Discount { size, lines: bill::numbers(&new.lines), reason: new.reason }))
-}
-
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
 #[handler]
 pub(in crate::desk) async fn post_line(
@@ -285,33 +248,20 @@ pub(in crate::desk) async fn post_line(
     let mut discount = Form::<NewDiscount>::new(&context);
     let mut waiver = Form::<NewWaiver>::new(&context);
     let mut corrected = Form::<NewAmount>::new(&context);
-    let (new, form): (_, &mut FormState) = match kind.as_str() {
+    let (new, form): (Option<(_, NewLine)>, &mut FormState) = match kind.as_str() {
         "charge" => {
-            let new =
-                charge.submitted(&context, &fields)?.map(|NewCharge { stay, description, amount, tax }| {
-                    (stay, NewLine::Charge { description, amount, tax: tax.unwrap_or_default() })
-                });
-            (new, &mut *charge)
+            (charge.submitted(&context, &fields)?.map(|new| (new.stay, new.charge.into())), &mut *charge)
         }
-        "extra" => {
-            let new = extra.submitted(&context, &fields)?;
-            let line = |NewExtra { stay, extra, quantity, amount }| match amount {
-                Some(amount) => (stay, NewLine::Liability { article: extra, amount }),
-                None => (stay, NewLine::Extra { extra, quantity }),
-            };
-            (new.map(line), &mut *extra)
-        }
+        "extra" => (extra.submitted(&context, &fields)?.map(|new| (new.stay, new.item.into())), &mut *extra),
         "discount" => {
-            let new = discount.submitted(&context, &fields)?;
-            let new = new.and_then(|new| discount_line(&context, new, &mut discount));
-            (new, &mut *discount)
+            // Ticked charges go before the room.
+            let line = |NewDiscount { stay, discount, lines }| {
+                (stay.filter(|_| lines.is_empty()), discount.on(bill::numbers(&lines)))
+            };
+            (discount.submitted(&context, &fields)?.map(line), &mut *discount)
         }
         "waiver" => {
-            let new = waiver.submitted(&context, &fields)?;
-            (
-                new.map(|NewWaiver { stay, persons, reason }| (stay, NewLine::TaxWaiver { persons, reason })),
-                &mut *waiver,
-            )
+            (waiver.submitted(&context, &fields)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver)
         }
         name => {
             let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.as_str() == name);

@@ -1,13 +1,13 @@
 //! A room's minibar and faults.
 
 use contracts::reservations::{
-    CloseFault, GetMinibar, MINIBAR_QUANTITY_MAX, MinibarLine, PostMinibar, REASON_CHARS_MAX, Refusal,
+    CloseFault, FaultInput, GetMinibar, LineNumber, MINIBAR_QUANTITY_MAX, MinibarLine, PostMinibar, Refusal,
     ReportFault, UndoMinibar,
 };
 use contracts::scope;
 use domain::{Date, ExtraId, RoomId};
 use group::Failure;
-use input::{Input, Int, List, Text};
+use input::{Input, Int, List};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -32,14 +32,8 @@ struct ConsumedArticle {
 #[derive(Clone, Input)]
 struct LineToUndo {
     first_night: Date,
-    #[input(Int<1, 1_000_000>)]
+    #[input(LineNumber)]
     line: u32,
-}
-
-#[derive(Clone, Input)]
-struct FaultInput {
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    description: String,
 }
 
 #[derive(Serialize)]
@@ -154,8 +148,8 @@ fn finish(
 #[derive(Clone, Input)]
 struct FaultToClose {
     room: RoomId,
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    description: String,
+    #[input(flatten)]
+    fault: FaultInput,
 }
 
 /// The button of a fault on Today.
@@ -164,7 +158,7 @@ pub(in crate::desk) async fn close_fault(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let FaultToClose { room, description } = Form::of_button(&context, &fields)?;
+    let FaultToClose { room, fault: FaultInput { description } } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let done = text!(context.locale, "desk-fault-closed", description = &description);
     let closed =
