@@ -97,6 +97,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         ("guests.jsonl", format!("{base}/guests?limit=100")),
         ("companies.jsonl", format!("{base}/companies?limit=100")),
         ("blocks.jsonl", format!("{base}/blocks?limit=100")),
+        ("room-faults.jsonl", format!("{base}/room-faults")),
         ("feeds.jsonl", format!("{base}/feeds")),
         ("reviews.jsonl", format!("/v1/hotels/{hotel}/reviews?limit=100")),
     ] {

@@ -22,7 +22,7 @@ export async function administrator(page) {
 // A hotel with one rate of 100 and another of 90, or with `more`, and a signed-in page of its manager.
 export async function manager(page, more = {}) {
   const api = await administrator(page);
-  const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } });
+  const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, fee_percent: 100 } });
   const { id } = await api("POST", "/v1/hotels", {
     reference: "lake", name: "Inn by the Lake", city: "Annecy", country: "FR", latitude: 45.899, longitude: 6.128, time_zone: "Europe/Paris",
     acknowledged_uncertified: ["cash"],
@@ -32,7 +32,7 @@ export async function manager(page, more = {}) {
   const [email, password] = ["manager@lake.example", "the lake in the morning"];
   await api("POST", "/v1/users", { email, password, name: "Mia Manager" }, {});
   await api("POST", "/v1/users/verify-email", { token: new URL(await mailed(email, "/verify-email?token=")).searchParams.get("token") }, {});
-  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [id], role: "manager" });
+  await api("PUT", "/v1/users/roles", { email, administrator: false, hotel_ids: [id], role: "manager" });
   await page.goto(`${SERVER_URL}/sign-in`);
   await page.getByLabel("Email").fill(email);
   await page.getByLabel("Password").fill(password);
@@ -58,7 +58,7 @@ async function setUp(page, hotel) {
   await save(page, { "child_amounts.0.below_age": "2", "child_amounts.0.amount": "0", "child_amounts.1.below_age": "12", "child_amounts.1.amount": "20" });
   await notice(page, "Saved.");
   await ratePlan("Early bird");
-  await save(page, { "derived_from.rate_plan": "Flexible", "derived_from.percent": "-10", min_advance_days: "14" });
+  await save(page, { "derived_from.rate_plan_name": "Flexible", "derived_from.percent": "-10", min_advance_days: "14" });
   await notice(page, "Saved.");
 
   // The rules stay with a rate that gets another name, and so does the rate that is derived from it.

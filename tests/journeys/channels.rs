@@ -52,7 +52,8 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     );
     let mut odd = portal_booking(&json!("DBL"), 1, "confirmed", 2);
     odd["guest"] = json!({"name": "Odd Guest", "email": "odd@example.org", "phone": "N/A", "country": "gb"});
-    (odd["requests"], odd["stays"][0]["nights"]) = (json!("Use 4242424242424242"), json!([5_000, 15_000]));
+    (odd["requests"], odd["stays"][0]["night_amounts"]) =
+        (json!("Use 4242424242424242"), json!([5_000, 15_000]));
     let message = own.put(&waiting, &odd).await.expect(202).json()["channel_message"].clone();
     assert_eq!(message["problems"], json!([{"kind": "unmapped_room", "room_code": "DBL"}]));
     assert_eq!(own.get(&waiting).await.expect(202).json()["channel_message"], message);
@@ -64,8 +65,8 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
         json!(["GB", "Use ****************", "odd@example.org"])
     );
     admin.post("/v1/privacy/erasures", &person).await.expect(200);
-    let resolve = format!("{base}/channel-messages/{}/resolve", message["id"].as_str().unwrap());
-    let mapping = json!({"action": "map_room", "room_code": "DBL", "room_type_id": room_type});
+    let resolve = format!("{base}/channel-messages/{}/map-room", message["id"].as_str().unwrap());
+    let mapping = json!({"room_code": "DBL", "room_type_id": room_type});
     assert_eq!(desk.post(&resolve, &mapping).await.expect(200).json()["status"], "applied");
     assert_eq!(own.get(&waiting).await.expect(200).json()["guest"]["name"], "Anonymised guest");
     assert_eq!(reader.get(&inbox).await.expect(200).json()["items"], json!([]));
@@ -99,7 +100,7 @@ async fn a_request_becomes_a_booking_with_amounts(
         desk.put(&path, &revision(1, "requested", 800)).await.expect(202).json()["channel_message"].take();
     assert_eq!(held["problems"], json!([{"kind": "requested"}]));
     let amounts = json!({"total": money(20_000), "included_tourist_tax": money(800), "paid": money(5_000)});
-    assert_eq!(held["amounts"], amounts);
+    assert_eq!(held["booking_amounts"], amounts);
     assert!(held["reservation_id"].is_null(), "{held}");
 
     // The tax cannot be more than the price that includes it.
@@ -107,8 +108,8 @@ async fn a_request_becomes_a_booking_with_amounts(
         desk.put(&path, &revision(2, "confirmed", 80_000)).await.expect(202).json()["channel_message"].take();
     assert_eq!(odd["problems"], json!([{"kind": "not_understood"}]));
     assert_eq!(odd["doubts"][0]["kind"], "sum");
-    let resolve = format!("{base}/channel-messages/{}/resolve", odd["id"].as_str().unwrap());
-    let answer = json!({"action": "accept", "amounts": {"included_tourist_tax": money(800)}});
+    let resolve = format!("{base}/channel-messages/{}/accept", odd["id"].as_str().unwrap());
+    let answer = json!({"included_tourist_tax": money(800)});
     assert_eq!(desk.post(&resolve, &answer).await.expect(403).json()["scopes"], json!(["refunds:write"]));
     assert_eq!(admin.post(&resolve, &answer).await.expect(200).json()["status"], "applied");
     let booked = desk.get(&path).await.expect(200).json();

@@ -51,6 +51,13 @@ async fn the_feed_has_what_happened_to_own_bookings_and_no_personal_data() {
         (&json!("reservation.created"), &held["id"])
     );
     assert_eq!(first["data"]["object"]["total"], held["total"]);
+    assert_eq!([&held["test"], &first["test"], &first["data"]["object"]["test"]], [&json!(true); 3]);
+    let objects = page["items"].as_array().unwrap().iter().map(|event| &event["data"]["object"]);
+    let mut kinds = std::collections::BTreeMap::new();
+    for object in objects {
+        let kind = text(&object["object"]);
+        assert_eq!(*kinds.entry(text(&object["id"])).or_insert(kind), kind, "an id is unique: {object}");
+    }
     assert_eq!(page["next_cursor"], Value::Null);
 
     // By pages, and after an event.
@@ -79,7 +86,7 @@ async fn the_feed_has_what_happened_to_own_bookings_and_no_personal_data() {
     let room_type = text(&property["room_types"][0]["id"]).to_owned();
     let (from, plan) = (text(&held["check_in"]), &property["room_types"][0]["rate_plans"][0]["id"]);
     let change = json!({"from": from, "to": from, "prices": [{"rate_plan_id": plan, "amount": 12345}]});
-    staff.put(&format!("/v1/hotels/{hotel}/room-types/{room_type}/calendar"), &change).await.expect(204);
+    staff.put(&format!("/v1/hotels/{hotel}/room-types/{room_type}/calendar"), &change).await.expect(200);
     eventually("the event of a price", || async {
         let seen = staff.get("/v1/events?types=rates.updated").await.expect(200).json();
         let night = &seen["items"][0]["data"]["object"]["nights"][0];

@@ -13,7 +13,7 @@ fn lines(folder: &Path, name: &str) -> Vec<Value> {
         let mut item: Value = serde_json::from_str(line).unwrap();
         // Rooms get new ids, and the lines of a folio new numbers.
         let is_kept = |member: &str| {
-            !["condition_set_at", "folio_lines", "updated_at"].contains(&member)
+            !["condition_set_at", "folio_line_numbers", "updated_at"].contains(&member)
                 && (member != "id" || name != "rooms.jsonl")
         };
         item.as_object_mut().unwrap().retain(|member, _| is_kept(member));
@@ -46,7 +46,7 @@ async fn importing_an_export_gives_the_same_hotel() {
         "rate_plan_restrictions": [{"rate_plan_id": plan, "closed": night == 499, "max_stay": 20}]}));
     let calendar =
         json!({"room_types": [{"room_type_id": room_type, "updates": nights.collect::<Vec<_>>()}]});
-    admin.put(&format!("{base}/calendar"), &calendar).await.expect(204);
+    admin.put(&format!("{base}/calendar"), &calendar).await.expect(200);
     server.wait_until_outboxes_empty().await;
     let events = admin.get("/v1/events?types=rates.updated").await.expect(200).json();
     assert_eq!(events["items"].as_array().unwrap().len(), 1, "500 prices make one event");
@@ -66,6 +66,8 @@ async fn importing_an_export_gives_the_same_hotel() {
         paths.push(format!("/v1/reservations/{}", text(&held["id"])));
     }
     let rooms = admin.get(&format!("{base}/rooms")).await.expect(200).json();
+    let faulty = format!("{base}/rooms/{}/report-fault", text(&rooms["items"][0]["id"]));
+    admin.post(&faulty, &json!({"description": "The tap drips"})).await.expect(204);
     let moved = json!({"room_id": rooms["items"][1]["id"], "from": day(31)});
     let stay = admin.get(&paths[0]).await.expect(200).json()["stays"][0]["id"].to_string().replace('"', "");
     admin.put(&format!("{}/stays/{stay}/room", paths[0]), &moved).await.expect(200);
@@ -84,14 +86,14 @@ async fn importing_an_export_gives_the_same_hotel() {
         json!({"description": "Minibar", "amount": 1_230, "tax_percent": 8, "reference": "check-7"});
     for (path, body) in [
         ("folio/lines", minibar.clone()),
-        ("folio/lines", json!({"discount": 1_000})),
+        ("folio/discounts", json!({"amount": 1_000})),
         ("invoices", json!({"buyer": with("name", "Wisła S.A.".into())})),
     ] {
         admin.post(&format!("{}/{path}", paths[0]), &body).await.expect(201);
     }
     admin.post(&format!("{}/notes", paths[0]), &json!({"text": "Likes room 1"})).await.expect(201);
     admin
-        .post(&format!("{}/cancel", paths[1]), &json!({"penalty": {"amount": 5_000, "currency": "PLN"}}))
+        .post(&format!("{}/cancel", paths[1]), &json!({"fee": {"amount": 5_000, "currency": "PLN"}}))
         .await
         .expect(200);
     server.wait_until_outboxes_empty().await;
@@ -125,6 +127,7 @@ async fn importing_an_export_gives_the_same_hotel() {
     for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl", "invoices.jsonl"] {
         assert_eq!(lines(&second, name), lines(&first, name), "{name}");
     }
+    assert_eq!(lines(&second, "room-faults.jsonl")[0]["description"], "The tap drips");
     let guests = |folder: &Path| -> Vec<Value> {
         lines(folder, "guests.jsonl").iter().map(|guest| guest["id"].clone()).collect()
     };

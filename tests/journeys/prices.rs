@@ -41,7 +41,7 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
     let body = json!({"reservation_id": held["id"], "payment_method": "pm_card_threeDSecure2Required",
         "return_url": format!("{}/back", server.url)});
     let payment = partner.post("/v1/payments", &body).await.expect(201).json();
-    assert_eq!(payment["amount"], total, "{payment}");
+    assert_eq!(json!({"amount": payment["amount"], "currency": payment["currency"]}), total, "{payment}");
     let page = text(&payment["next_action"]["redirect_url"]).to_owned();
     let shown = server.anyone().get(&page).await;
     assert!(shown.text().contains("94.760 KWD"), "{}", shown.text());
@@ -51,9 +51,9 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
     let (client, secret) = server.new_client("hotel:manage payments:read", &[&id]).await;
     let staff = server.sign_in(&client, &secret).await;
     let refunds = format!("/v1/payments/{}/refunds", text(&payment["id"]));
-    let refused = staff.post(&refunds, &json!({"amount": {"amount": 5, "currency": "KWD"}})).await;
+    let refused = staff.post(&refunds, &json!({"amount": 5})).await;
     assert!(refused.text().contains("multiple of KWD\u{a0}0.010"), "{} {}", refused.status, refused.text());
-    let goodwill = json!({"amount": {"amount": 10, "currency": "KWD"}, "beyond_credit": "discount"});
+    let goodwill = json!({"amount": 10, "beyond_credit": "discount"});
     let refund = staff.post(&refunds, &goodwill).await.expect(201);
     assert_eq!(refund.json()["status"], "succeeded", "{}", refund.text());
     server.wait_until_outboxes_empty().await;
@@ -76,7 +76,7 @@ async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
         {"name": "Old levy", "kind": "sales", "percent": 9.975, "valid_until": "2020-12-31"},
     ]);
     berlin["room_types"][0]["rate_plans"] = json!([{"name": "Saver", "amount": 13_080, "meal_plan": "breakfast",
-        "meal_amount": 1_190, "cancellation": {"penalty_percent": 100}}]);
+        "meal_amount": 1_190, "cancellation": {"fee_percent": 100}}]);
     let server = TestServer::plan().hotels(vec![berlin.clone()]).open().await;
     server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
@@ -100,16 +100,16 @@ async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
     assert_states_no_tax(&receipt.bytes, "138.30");
     let cancel = format!("/v1/reservations/{}/cancel", text(&held["id"]));
     let cancelled = partner.post(&cancel, &json!({})).await.expect(200).json();
-    assert_eq!(
-        (&cancelled["penalty"]["amount"], &cancelled["refund"]["amount"]["amount"]),
-        (&json!(13_080), &json!(750))
-    );
+    assert_eq!((&cancelled["fee"]["amount"], &cancelled["refund"]["amount"]), (&json!(13_080), &json!(750)));
     server.wait_until_outboxes_empty().await;
     let path = format!("/v1/payments/{}", text(&payment["id"]));
     let number =
-        partner.get(&format!("{path}/credit-notes")).await.expect(200).json()["items"][0]["number"].clone();
-    let note =
-        partner.get(&format!("{path}/credit-notes/{}/credit-note.pdf", text(&number))).await.expect(200);
+        partner.get(&format!("{path}/refund-receipts")).await.expect(200).json()["items"][0]["number"]
+            .clone();
+    let note = partner
+        .get(&format!("{path}/refund-receipts/{}/refund-receipt.pdf", text(&number)))
+        .await
+        .expect(200);
     assert_states_no_tax(&note.bytes, "7.50");
     server.assert_invariants().await;
 }
@@ -118,6 +118,7 @@ async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
 async fn a_stay_for_nothing_is_confirmed_without_a_payment() {
     let mut free = hotel("free", "Gościniec", 5);
     free["room_types"][0]["rate_plans"][0]["amount"] = json!(0);
+    free["room_types"][0]["rate_plans"][0]["allow_zero_price"] = json!(true);
     let server = TestServer::plan().hotels(vec![free]).open().await;
     let partner = server.booker().await;
     let id = server.hotel_id("free").await;

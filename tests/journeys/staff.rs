@@ -23,7 +23,7 @@ async fn staff_set_rates_and_inventory_and_list_arrivals() {
     let promised = before.iter().find(|offer| offer["rate_plan_name"] == "Flexible").unwrap().clone();
     let change = json!({"from": day(80), "to": day(87), "rooms": 3,
         "prices": [{"rate_plan_id": flexible["id"], "amount": 25000}]});
-    staff.put(&calendar, &change).await.expect(204);
+    staff.put(&calendar, &change).await.expect(200);
     let after = partner.offers(&river, &stay).await;
     let dearer = after.iter().find(|offer| offer["rate_plan_name"] == "Flexible").unwrap();
     assert_eq!((&dearer["rooms_left"], dearer["nightly"][0]["amount"].as_i64()), (&json!(3), Some(25000)));
@@ -34,7 +34,7 @@ async fn staff_set_rates_and_inventory_and_list_arrivals() {
     let refused = staff.put(&calendar, &json!({"from": day(80), "to": day(81), "rooms": 0})).await;
     let problem = refused.problem(409, "inventory-below-taken");
     assert_eq!((&problem["night"], &problem["taken"]), (&json!(day(80)), &json!(1)));
-    staff.put(&calendar, &json!({"from": day(80), "to": day(87), "stop_sell": true})).await.expect(204);
+    staff.put(&calendar, &json!({"from": day(80), "to": day(87), "stop_sell": true})).await.expect(200);
     let body = json!({"offer": promised["offer"], "guest": {"name": "A", "email": "a@guest.example"}});
     partner.post("/v1/reservations", &body).await.problem(409, "stop-sell");
 
@@ -139,7 +139,7 @@ async fn reservations_are_imported_once_and_reported() {
     assert_eq!(server.operate(&command).done().trim(), "1 created, 0 unchanged");
     let report = format!("/v1/hotels/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
     assert_eq!(admin.get(&report).await.expect(200).json()["items"][1]["rooms_sold"], 2);
-    let table = admin.get(&report).header("accept", "text/csv").await.expect(200).text();
+    let table = admin.get(&report.replace('?', ".csv?")).await.expect(200).text();
     assert!(table.starts_with("date,rooms_available,rooms_sold,room_revenue,"), "{table}");
     server.assert_invariants().await;
 }

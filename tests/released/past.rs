@@ -147,7 +147,7 @@ impl Past {
     async fn edit_at_beds24(&self, admin: &Caller, hotel: &str) {
         let path = format!("/v1/hotels/{hotel}/channel-connection");
         let connection = admin.get(&path).await.expect(200).json();
-        let room: u64 = text(&connection["mapping"]["rooms"][0]["external_id"]).parse().unwrap();
+        let room: u64 = text(&connection["mapping"]["room_mappings"][0]["external_id"]).parse().unwrap();
         let night = test_support::day(100);
         let edit = json!({"roomId": room, "calendar": [{"from": night, "to": night, "price1": 5}]});
         self.beds24.control("edit", edit).unwrap();

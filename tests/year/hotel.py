@@ -175,18 +175,18 @@ def _rate_plans(room_type: str) -> list[dict[str, Any]]:
         "amount": base,
         "adult_amounts": {str(adults): base + ADULT_SUPPLEMENT * (adults - 1) for adults in range(1, GUESTS_MAX + 1)},
         "child_amounts": [{"below_age": 2, "amount": 0}, {"below_age": 13, "amount": CHILD_PRICE}],
-        "seasonal_amounts": [{"season": "Weekend", "amount": base + WEEKEND_SUPPLEMENT}],
+        "seasonal_amounts": [{"season_name": "Weekend", "amount": base + WEEKEND_SUPPLEMENT}],
     }
     plans = []
     for terms in RATE_PLANS:
-        derived = {"derived_from": {"rate_plan": FLEXIBLE.name, "percent": terms.price_percent - 100}}
-        plan = {"name": terms.name, "cancellation_policy": terms.name, "payment_terms": terms.name}
+        derived = {"derived_from": {"rate_plan_name": FLEXIBLE.name, "percent": terms.price_percent - 100}}
+        plan = {"name": terms.name, "cancellation_policy": terms.name, "payment_terms_name": terms.name}
         plans.append(plan | (prices if terms is FLEXIBLE else derived))
     return plans
 
 
 def _cancellation(terms: Terms) -> dict[str, Any]:
-    fee = {"penalty_nights": 1} if terms.fee_percent is None else {"penalty_percent": terms.fee_percent}
+    fee = {"fee_nights": 1} if terms.fee_percent is None else {"fee_percent": terms.fee_percent}
     return fee if terms.free_days_before is None else fee | {"free_until_hours": 24 * terms.free_days_before}
 
 

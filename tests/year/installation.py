@@ -60,7 +60,7 @@ class Installation:
         if link := re.search(r"/setup\?key=\S+", banner):
             self.manager.submit(self.manager.open(link[0]).form("/setup"), name="Manager", **MANAGER)
 
-        created = self.owner.properties.create(hotel.settings(rooms))
+        created = self.owner.hotels.create(hotel.settings(rooms))
         self.id = created.id
         self.desk = self._of_hotel("Desk", "desk:write billing:write refunds:write payments:write")
         self.till = self._of_hotel("Till", "folio:write")
@@ -74,6 +74,7 @@ class Installation:
         self.clerk = self._plain("Clerk", "desk:write refunds:write")
         self.enquirer = self._plain("Enquiries", "reservations:write")
         self.connector = self._plain("Connector", "connections:write")
+        self.lock = self._plain("Door lock", "stays:read")
         self.follower = self._of_hotel("Follower of the feed", "reservations:read payments:read")
         by_name = {room_type.name: room_type for room_type in created.room_types}
         self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
@@ -86,7 +87,7 @@ class Installation:
             for code, count in rooms.items()
             for number in range(count)
         ]
-        numbered = self.pool.map(lambda door: self.owner.properties.create_room(self.id, door), doors)
+        numbered = self.pool.map(lambda door: self.owner.rooms.create(self.id, door), doors)
         self.doors = {room.id: room.number for room in numbered}
         self.owner.test_clocks.create(TestClockCreate(hotel_id=self.id))
         self._webhook = self._connect_beds24()
@@ -138,7 +139,7 @@ class Installation:
 
     def _find_portals(self) -> None:
         """The server adds each with its first booking."""
-        listed = self.desk.properties.list_companies(self.id, limit=100)
+        listed = self.desk.companies.list(self.id, limit=100)
         self.companies = self.companies | {one.name.lower(): one.id for one in listed if one.kind == "portal"}
 
     def rate_plan_id(self, room_type: str, terms: Terms) -> str:
@@ -147,7 +148,7 @@ class Installation:
     def offer(self, client: Auberge, booking: Booking, stay: Stay, changes: str | None = None) -> Offer:
         """`changes` is the id of a reservation. Its extras, company and block are not named, because a change has to keep them."""
         group, company = (None, None) if changes else (booking.group, booking.company)
-        offers = client.hotels.list_offers(
+        offers = client.offers.list(
             self.id,
             check_in=stay.check_in,
             check_out=stay.check_out,
@@ -168,7 +169,7 @@ class Installation:
         """Returns the path of the webhook."""
         path = "channel-connection"
         self.paste_invite_code()
-        wait_for("the properties at Beds24", lambda: self.connector.get(path).json()["listings"])
+        wait_for("the listings at Beds24", lambda: self.connector.get(path).json()["listings"])
         rooms = [
             {
                 "external_id": str(room),
@@ -180,7 +181,7 @@ class Installation:
             }
             for code, room in self.beds24.rooms.items()
         ]
-        mapping = {"external_id": str(self.beds24.property_id), "rooms": rooms}
+        mapping = {"external_id": str(self.beds24.property_id), "room_mappings": rooms}
         connection = self.connector.insist("PATCH", path, {"active": True, "mapping": mapping}).json()
         return httpx.URL(connection["webhook_url"]).raw_path.decode()
 

@@ -33,7 +33,7 @@ def add_company(site: Installation, company: Company) -> None:
         "commission_percent": company.commission_percent,
         "promo_code": company.code,
     }
-    created = site.desk.properties.create_company(site.id, models.CompanyCreate.model_validate(terms | ADDRESS))
+    created = site.desk.companies.create(site.id, models.CompanyCreate.model_validate(terms | ADDRESS))
     site.companies[company.name] = created.id
 
 
@@ -54,13 +54,13 @@ def open_block(site: Installation, group: Group) -> None:
         "cut_off": group.last_day + group.is_released * DAY,
         "company_id": site.company_id(group.organiser),
         "company_pays": group.pays,
-        "rooms": rooms,
+        "allotments": rooms,
     }
-    site.blocks[group] = site.desk.properties.create_block(site.id, models.BlockCreate.model_validate(block)).id
+    site.blocks[group] = site.desk.blocks.create(site.id, models.BlockCreate.model_validate(block)).id
 
 
 def release_block(site: Installation, group: Group) -> None:
-    site.desk.properties.release_block(site.id, site.blocks[group])
+    site.desk.blocks.release(site.id, site.blocks[group])
 
 
 def send_rooming_lists(site: Installation, entries: list[Entry]) -> None:
@@ -82,7 +82,7 @@ def change_vat(site: Installation, new_from: date) -> None:
 def move_credit(site: Installation, source: Entry, target: Entry) -> None:
     payment = last_payment(site, site.ids[source.after.booking.reference])
     move = {"reservation_id": site.ids[target.after.booking.reference]}
-    site.cashier.post(f"/v1/payments/{payment}/move-credit", move | _amount(target.after.paid - target.before.paid))
+    site.cashier.post(f"/v1/payments/{payment}/move-credit", move | {"amount": target.after.paid - target.before.paid})
 
 
 def send_sale(site: Installation, sale: Sale) -> None:
@@ -97,47 +97,41 @@ def send_sale(site: Installation, sale: Sale) -> None:
     if sale.is_reversal:
         site.cashier.post(f"sales/{sale.number}/reverse", {"reason": "Entered twice"})
     else:
-        site.cashier.post("sales", {"lines": [line(charge) for charge in sale.charges], "method": sale.method})
+        site.cashier.post("sales", {"lines": [line(charge) for charge in sale.charges], "payment_method": sale.method})
 
 
 def send_bill(site: Installation, account: Receivable, postings: list[Posting]) -> None:
     """A transfer that is only for a settlement is entered with it."""
-    api, company = site.desk.properties, site.company_id(account.company)
+    api, company = site.desk, site.company_id(account.company)
     transfers = {one.settles: one for one in postings if one.kind in ("payment", "refund")}
     for one in postings:
         if one.kind == "invoice":
-            invoice = api.create_company_invoice(site.id, company, models.CompanyInvoiceCreate(until=one.day))
+            invoice = api.companies.create_invoice(site.id, company, models.CompanyInvoiceCreate(until=one.day))
             site.invoices[account.company, one.number] = invoice.id
         elif one.kind == "settlement":
             settlement: dict[str, object] = {"reservation_ids": [site.ids[reference] for reference in one.references]}
             if payout := transfers.pop((one.number,), None):
-                settlement["payout"] = _transfer(payout)
+                settlement["payout"] = {"amount": abs(payout.amount), "pay_out": payout.kind == "refund"}
             site.cashier.post(f"companies/{company}/settlements", settlement)
         elif one.kind == "write_off":
-            write_off = {"entry_number": one.settles[0], "kind": account.expense} | _amount(-one.amount)
-            api.create_company_write_off(site.id, company, models.CompanyWriteOffCreate.model_validate(write_off))
+            write_off = {"entry_number": one.settles[0], "kind": account.expense, "amount": -one.amount}
+            api.companies.create_write_off(site.id, company, models.CompanyWriteOffCreate.model_validate(write_off))
+        elif one.kind == "refund" and one.settles in transfers:
+            site.cashier.post(f"companies/{company}/refunds", {"amount": one.amount})
         elif one.settles in transfers:
             invoices = [id_ for number in one.settles if (id_ := site.invoices.get((account.company, number)))]
-            transfer = models.CompanyPaymentCreate.model_validate(_transfer(one) | {"invoice_ids": invoices})
-            api.create_company_payment(site.id, company, transfer)
+            transfer = models.CompanyPaymentCreate(amount=-one.amount, invoice_ids=invoices)
+            api.companies.create_payment(site.id, company, transfer)
 
 
 def enter_cash(site: Installation, kind: str, amount: int) -> None:
-    site.cashier.post("cash-book/entries", {"kind": kind} | _amount(amount))
-
-
-def _transfer(posting: Posting) -> dict[str, object]:
-    return {"pay_out": posting.kind == "refund"} | _amount(abs(posting.amount))
-
-
-def _amount(cents: int) -> dict[str, object]:
-    return {"amount": {"amount": cents, "currency": "EUR"}}
+    site.cashier.post("cash-book/entries", {"kind": kind, "amount": amount})
 
 
 def _send_list(site: Installation, group: Group, accounts: list[Account]) -> None:
     def send(lines: list[dict[str, object]]) -> models.RoomingListResult:
         file = models.RoomingList(csv=as_csv(lines))
-        return site.desk.properties.import_rooming_list(site.id, site.blocks[group], file)
+        return site.desk.blocks.import_rooming_list(site.id, site.blocks[group], file)
 
     lines = [_line(account) for account in accounts]
     wrong = send([*lines, lines[0] | {"name": "Nobody", "room_type": "Palace"}])
@@ -166,10 +160,10 @@ def _line(account: Account) -> dict[str, object]:
 def issue_withheld_invoices(site: Installation, ledger: Ledger) -> list[str]:
     """The guests have left no address, so the desk does without. Returns the invoices that needed none."""
     differences = []
-    for found in list(site.desk.properties.list_uninvoiced_reservations(site.id, limit=100)):
+    for found in list(site.desk.invoices.list_uninvoiced_reservations(site.id, limit=100)):
         account = ledger.accounts[site.reference(found.id)]
         if account.booking.channel != "import":
-            total = site.desk.reservations.create_invoice(found.id, models.InvoiceCreate()).total.amount
+            total = site.desk.invoices.create(found.id, models.InvoiceCreate()).total.amount
             if total <= SIMPLIFIED_MAX:
                 differences.append(f"{account.booking.reference}: an invoice of {total} was withheld")
     return differences

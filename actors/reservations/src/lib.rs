@@ -252,6 +252,7 @@ impl Service for Reservations {
                 invoices::automatic::issue_due(turn, hotel);
             }
             Timer::CreditInvoices(reservation) => invoices::automatic::credit_outdated(turn, reservation),
+            Timer::AnnounceMoves(reservation, date) => events::stays::announce_moves(turn, reservation, date),
             Timer::EndLostPeriod => lost_period::end(turn),
             Timer::FollowBank(after) => books::restart::follow_bank(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
@@ -296,9 +297,11 @@ impl Service for Reservations {
             | Query::ListHeadCounts(_)
             | Query::GetAri(_)
             | Query::ListStays(_)
+            | Query::ListDoorAccess(_)
             | Query::GetReservations(_)
             | Query::ListPaymentRequests(_)
             | Query::ListGuests(_)
+            | Query::ListChangedGuests(_)
             | Query::FindRegistered(_)
             | Query::ListHotelReservations(_)
             | Query::GetTapeChart(_)
@@ -332,6 +335,7 @@ impl Service for Reservations {
             | Query::PreviewRecording(_)
             | Query::PreviewChannelBookings(_)
             | Query::ListBlocks(_)
+            | Query::ListChangedBlocks(_)
             | Query::ListBlockReservations(_)
             | Query::PriceRoomingList(_)
             | Query::ExportRecords(_)
@@ -342,7 +346,9 @@ impl Service for Reservations {
             | Query::GetDeskHotel(_)
             | Query::GetRooms(_)
             | Query::GetMinibar(_)
+            | Query::GetFolioLine(_)
             | Query::ListManagedHotels(_)
+            | Query::ListHotelSummaries(_)
             | Query::GetOffers(_)
             | Query::GetReservation(_)
             | Query::GetReservationByLink(_)
@@ -368,6 +374,7 @@ impl Service for Reservations {
             | Query::FindBooking(_)
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
+            | Query::GetCalendarVersion(_)
             | Query::AwaitPaymentApplied(_)
             | Query::GetChartChanges(_)
             | Query::GetInvoice(_)

@@ -14,11 +14,11 @@ fn line() -> Value {
         "latitude": 48.1, "longitude": 11.6, "time_zone": "Europe/Berlin", "stars": 4, "description": "By the river.",
         "amenities": ["wifi"], "currency": "EUR", "taxes": [{"name": "City tax", "kind": "sales", "percent": 5, "included": false}],
         "email": "desk@grand.example", "room_types": [{"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": [
-            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}},
-            {"name": "Saver", "amount": 9000, "cancellation": {"free_until_hours": null, "penalty_percent": 100}}]}]})
+            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "fee_percent": 80}},
+            {"name": "Saver", "amount": 9000, "cancellation": {"free_until_hours": null, "fee_percent": 100}}]}]})
 }
 
-async fn opened(sandbox: bool) -> TestApi {
+pub async fn opened(sandbox: bool) -> TestApi {
     let api = test_api(sandbox);
     let imported =
         api.send(&administrator(), "POST", "/v1/hotels/import", Some(line().to_string()), &[]).await;
@@ -26,7 +26,7 @@ async fn opened(sandbox: bool) -> TestApi {
     api
 }
 
-fn hotel() -> HotelId {
+pub fn hotel() -> HotelId {
     HotelId::of_reference("grand")
 }
 
@@ -42,7 +42,7 @@ fn booking(offer: &Value) -> Value {
         "requests": "Quiet, please.", "reference": "R-1"})
 }
 
-async fn book(api: &TestApi, caller: &Principal) -> Answered {
+pub async fn book(api: &TestApi, caller: &Principal) -> Answered {
     let offer = offer(api).await;
     api.post(caller, "/v1/reservations", booking(&offer)).await
 }
@@ -80,7 +80,7 @@ async fn an_offer_becomes_a_reservation() {
     assert_eq!(offer["total"], json!({"amount": 21000, "currency": "EUR"}));
     assert_eq!(
         offer["cancellation"],
-        json!({"free_until": "2026-12-23T14:00:00Z", "penalty": {"amount": 16800, "currency": "EUR"},
+        json!({"free_until": "2026-12-23T14:00:00Z", "fee": {"amount": 16800, "currency": "EUR"},
             "cancellable_until": "2026-12-24T22:59:59.999Z"})
     );
     assert_eq!(
@@ -342,12 +342,9 @@ async fn a_paid_booking_is_mailed_rendered_and_cancelled() {
     );
     assert_eq!(
         cancelled.json["refund"],
-        json!({"amount": {"amount": 21000, "currency": "EUR"}, "status": "pending", "total": {"amount": 21000, "currency": "EUR"}})
+        json!({"amount": 21000, "currency": "EUR", "status": "pending", "total": {"amount": 21000, "currency": "EUR"}})
     );
-    assert_eq!(
-        (&cancelled.json["cancelled_by"], &cancelled.json["penalty"]),
-        (&json!("partner"), &Value::Null)
-    );
+    assert_eq!((&cancelled.json["cancelled_by"], &cancelled.json["fee"]), (&json!("partner"), &Value::Null));
     api.services.settle().await;
     assert_eq!(api.mails().len(), 4);
     let mail = |part: &str| api.mails().into_iter().find(|(name, _)| name.contains(part)).unwrap().1;
@@ -378,25 +375,13 @@ async fn the_hotel_cancels_with_a_fee_of_its_own_and_guests_only_until_the_check
         ids.push(id);
     }
     let path = |id: &str| format!("/v1/reservations/{id}/cancel");
-    let euros = |amount: i64| json!({"penalty": {"amount": amount, "currency": "EUR"}});
+    let euros = |amount: i64| json!({"fee": {"amount": amount, "currency": "EUR"}});
     let table = [
-        (&ann, euros(0), 422, "unprocessable", "/penalty"),
-        (&clerk, euros(21_001), 422, "unprocessable", "/penalty"),
-        (
-            &clerk,
-            json!({"penalty": {"amount": 1, "currency": "USD"}}),
-            422,
-            "unprocessable",
-            "/penalty/currency",
-        ),
-        (
-            &clerk,
-            json!({"penalty": {"amount": 1, "currency": "XQQ"}}),
-            400,
-            "invalid-request",
-            "/penalty/currency",
-        ),
-        (&clerk, json!({"penalty": 5}), 400, "invalid-request", "/penalty"),
+        (&ann, euros(0), 422, "unprocessable", "/fee"),
+        (&clerk, euros(21_001), 422, "unprocessable", "/fee"),
+        (&clerk, json!({"fee": {"amount": 1, "currency": "USD"}}), 422, "unprocessable", "/fee/currency"),
+        (&clerk, json!({"fee": {"amount": 1, "currency": "XQQ"}}), 400, "invalid-request", "/fee/currency"),
+        (&clerk, json!({"fee": 5}), 400, "invalid-request", "/fee"),
         (&clerk, json!({"fee": 5}), 400, "invalid-request", "/fee"),
     ];
     for (caller, body, status, kind, pointer) in table {
@@ -428,12 +413,12 @@ async fn the_hotel_cancels_with_a_fee_of_its_own_and_guests_only_until_the_check
     assert_eq!(api.get(&clerk, &overdue).await.json["items"].as_array().map(Vec::len), Some(2));
     let cancelled = api.post(&clerk, &path(&ids[0]), euros(1_000)).await;
     assert_eq!(
-        (cancelled.status, &cancelled.json["cancelled_by"], &cancelled.json["penalty"]["amount"]),
+        (cancelled.status, &cancelled.json["cancelled_by"], &cancelled.json["fee"]["amount"]),
         (200, &json!("hotel"), &json!(1_000)),
         "{}",
         cancelled.text
     );
-    assert_eq!(cancelled.json["refund"]["amount"]["amount"], 20_000);
+    assert_eq!(cancelled.json["refund"]["amount"], 20_000);
     api.services.settle().await;
     let mails = api.mails();
     let mail = mails.iter().find(|(name, _)| name.contains("cancelled")).unwrap();
@@ -483,7 +468,7 @@ async fn staff_imports_and_changes_hotels() {
     assert_eq!(lost.status, 412);
     let rooms = format!("{path}/room-types");
     let suite = json!({"name": "Suite", "sleeps": 4, "rooms": 1, "rate_plans": [
-        {"name": "Flexible", "amount": 40000, "cancellation": {"free_until_hours": 48, "penalty_percent": 50}}]});
+        {"name": "Flexible", "amount": 40000, "cancellation": {"free_until_hours": 48, "fee_percent": 50}}]});
     let added = api.post(&clerk, &rooms, suite.clone()).await;
     assert_eq!((added.status, &added.json["name"]), (201, &json!("Suite")), "{}", added.text);
     assert_eq!(api.post(&clerk, &rooms, suite).await.status, 422);
@@ -497,7 +482,7 @@ async fn staff_imports_and_changes_hotels() {
     let set = json!({"from": "2026-12-24", "to": "2026-12-31", "rooms": 9, "prices": [
         {"rate_plan_id": room["rate_plans"][0]["id"], "amount": 15000}]});
     let set = api.send(&clerk, "PUT", &calendar, Some(set.to_string()), &[]).await;
-    assert_eq!(set.status, 204, "{}", set.text);
+    assert_eq!(set.status, 200, "{}", set.text);
     let nights = api.get(&clerk, &format!("{calendar}?from=2026-12-31&to=2027-01-01")).await;
     let prices = |index: usize| nights.json["items"][index]["prices"][0]["amount"].clone();
     assert_eq!(
@@ -520,7 +505,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let rooms = format!("{path}/room-types");
     let suite = json!({"reference": "suite", "name": "Suite", "sleeps": 4, "rooms": 1, "rate_plans": [
         {"reference": "flex", "name": "Flexible", "amount": 40000,
-         "cancellation": {"free_until_hours": 48, "penalty_percent": 50}}]});
+         "cancellation": {"free_until_hours": 48, "fee_percent": 50}}]});
     let add = |body: Value| {
         api.send(&clerk, "POST", &rooms, Some(body.to_string()), &[("Idempotency-Key", "suite-12345678")])
     };
@@ -555,7 +540,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let two = format!("{rooms}/{}", double["id"].as_str().unwrap());
     let referenced = json!({"reference": "double", "rate_plans": [
         {"reference": "flex", "name": "Flexible", "amount": 11000,
-         "cancellation": {"free_until_hours": 24, "penalty_percent": 80}}]});
+         "cancellation": {"free_until_hours": 24, "fee_percent": 80}}]});
     let referenced = api.send(&clerk, "PATCH", &two, Some(referenced.to_string()), &[]).await;
     assert_eq!(referenced.status, 200, "{}", referenced.text);
     let stored = &referenced.json;
@@ -614,6 +599,11 @@ async fn a_stay_for_nothing_is_confirmed_with_mails_and_a_confirmation() {
     let api = opened(false).await;
     let mut import = line();
     import["room_types"][0]["rate_plans"][0]["amount"] = json!(0);
+    let refused =
+        api.send(&administrator(), "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
+    let fault = &refused.json["items"][0]["problem"]["errors"][0];
+    assert_eq!(fault["pointer"], "/room_types/0/rate_plans/0/allow_zero_price", "{}", refused.text);
+    import["room_types"][0]["rate_plans"][0]["allow_zero_price"] = json!(true);
     let imported =
         api.send(&administrator(), "POST", "/v1/hotels/import", Some(import.to_string()), &[]).await;
     assert_eq!(imported.json["updated"], 1, "{}", imported.text);

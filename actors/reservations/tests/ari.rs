@@ -92,7 +92,7 @@ fn any_hotel() -> impl Strategy<Value = Hotel> {
                     to.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
                 };
                 add(&mut plans[0], prices);
-                plans[1]["derived_from"] = json!({"rate_plan": "Plan 0", how: by});
+                plans[1]["derived_from"] = json!({"rate_plan_name": "Plan 0", how: by});
                 let mut line = line(json!(plans));
                 line["room_types"][0]["rate_plans"][1].as_object_mut().unwrap().remove("amount");
                 let taxes = json!([{"name": "VAT", "percent": 7, "included": true}]);
@@ -139,7 +139,7 @@ fn edit(bench: &ReservationBench, hotel: &Hotel, (after, kind, plan, size): (i32
     }
     change.restrictions.push((plan, own));
     let set = bench.call(&administrator(), SetCalendar::one(hotel.id, room.id, nights, change));
-    assert!(matches!(set, Ok(()) | Err(Refusal::InventoryBelowTaken { .. })), "{set:?}");
+    assert!(matches!(set, Ok(_) | Err(Refusal::InventoryBelowTaken { .. })), "{set:?}");
 }
 
 proptest! {
@@ -280,7 +280,7 @@ async fn one_request_has_500_days_of_15_room_types_with_12_rates() {
     let update =
         json!({"from": date, "to": date, "rate_plan_restrictions": [{"rate_plan_id": plan, "max_stay": 3}]});
     let calendar = format!("{base}/room-types/{room}/calendar");
-    assert_eq!(api.send(&admin, "PUT", &calendar, Some(update.to_string()), &[]).await.status, 204);
+    assert_eq!(api.send(&admin, "PUT", &calendar, Some(update.to_string()), &[]).await.status, 200);
 
     let path = |days: i32| format!("{base}/ari?from={from}&to={}", from.plus_days(days - 1));
     let found = api.get(&admin, &path(500)).await.json;

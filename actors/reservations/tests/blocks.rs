@@ -319,7 +319,7 @@ async fn a_rooming_list_names_its_wrong_lines_and_can_be_repeated() {
     let plan = api.get(&clerk, &base).await.json["room_types"][0]["rate_plans"][0]["id"].clone();
     let block = |count: u32| {
         let rooms = json!([{"rate_plan_id": plan, "check_in": from, "check_out": to, "count": count}]);
-        json!({"name": "Choir", "status": "definite", "cut_off": from, "rooms": rooms})
+        json!({"name": "Choir", "status": "definite", "cut_off": from, "allotments": rooms})
     };
     let refused = api.post(&clerk, &format!("{base}/blocks"), block(3)).await;
     assert_eq!((refused.status, &refused.json["night"]), (409, &json!(from)), "{}", refused.text);

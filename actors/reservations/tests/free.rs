@@ -90,7 +90,10 @@ fn a_calendar_price_of_nothing_is_free_too_and_a_price_on_one_night_is_not() {
         let prices = vec![(room_type.rate_plans[0].id, Some(0))];
         let change = CalendarChange { prices, ..CalendarChange::default() };
         let request = SetCalendar::one(hotel().id, room_type.id, night, change);
-        bench.call(&administrator(), request).unwrap();
+        let unmeant =
+            contracts::reservations::Refusal::Invalid(contracts::reservations::InvalidField::ZeroPrice);
+        assert_eq!(bench.call(&administrator(), request.clone()), Err(unmeant));
+        bench.call(&administrator(), SetCalendar { allows_zero_price: true, ..request }).unwrap();
     };
     set(DAY);
     let book = |length| hold(&bench, &client("agency"), quote(&bench, nights(DAY, length), 1)).unwrap();

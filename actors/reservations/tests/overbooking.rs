@@ -26,7 +26,9 @@ fn oversold(bench: &ReservationBench) -> Vec<u32> {
 fn set_rooms(bench: &ReservationBench, rooms: u32) -> Result<(), Refusal> {
     let night = Nights { from: date(DAY), to: date(DAY) };
     let change = CalendarChange { rooms: Some(Some(rooms)), ..CalendarChange::default() };
-    bench.call(&administrator(), SetCalendar::one(hotel().id, hotel().room_types[0].id, night, change))
+    bench
+        .call(&administrator(), SetCalendar::one(hotel().id, hotel().room_types[0].id, night, change))
+        .map(drop)
 }
 
 #[test]

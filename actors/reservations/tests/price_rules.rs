@@ -16,7 +16,7 @@ const MONDAY: &str = "2026-12-07";
 /// [`hotel`] without taxes, with one room type whose rate plans have these members. The first costs 100.
 pub fn line(plans: Value) -> Value {
     let plans = (0..).zip(plans.as_array().unwrap()).map(|(index, members)| {
-        let mut plan = json!({"name": format!("Plan {index}"), "amount": 10_000, "cancellation": {"free_until_hours": 24, "penalty_percent": 100}});
+        let mut plan = json!({"name": format!("Plan {index}"), "amount": 10_000, "cancellation": {"free_until_hours": 24, "fee_percent": 100}});
         plan.as_object_mut().unwrap().extend(members.as_object().unwrap().clone());
         plan
     });
@@ -112,9 +112,9 @@ fn derived_plans_follow_the_seasons_and_the_calendar_of_their_base() {
     ]);
     let hotel = of_line(&line(json!([
         base,
-        {"derived_from": {"rate_plan": "Plan 0", "percent": -12.5}},
-        {"derived_from": {"rate_plan": "Plan 1", "amount_per_person": 1_500}},
-        {"derived_from": {"rate_plan": "Plan 0", "amount": -3_000}},
+        {"derived_from": {"rate_plan_name": "Plan 0", "percent": -12.5}},
+        {"derived_from": {"rate_plan_name": "Plan 1", "amount_per_person": 1_500}},
+        {"derived_from": {"rate_plan_name": "Plan 0", "amount": -3_000}},
     ])));
     let bench = open_with(hotel.clone());
     set_price(&bench, &hotel, 0, "2026-12-08", 6_000);
@@ -294,21 +294,24 @@ async fn a_rule_that_cannot_work_is_refused_by_field_and_changes_nothing() {
     let created = api.post(&administrator(), "/v1/hotels", line(json!([{}]))).await;
     let path = format!("/v1/hotels/{}", hotel().id);
     let room = format!("{path}/room-types/{}", created.json["room_types"][0]["id"].as_str().unwrap());
-    let from = |plan: u8, amount: i64| json!({"derived_from": {"rate_plan": format!("Plan {plan}"), "amount": amount}});
+    let from = |plan: u8, amount: i64| json!({"derived_from": {"rate_plan_name": format!("Plan {plan}"), "amount": amount}});
     let bands =
         |ages: [u8; 2]| json!([{"child_amounts": ages.map(|age| json!({"below_age": age, "amount": 0}))}]);
     for (plans, pointer) in [
-        (json!([from(0, 1)]), "0/derived_from/rate_plan"),
-        (json!([{}, from(2, 1), from(1, 1)]), "1/derived_from/rate_plan"),
-        (json!([{}, from(7, 1)]), "1/derived_from/rate_plan"),
-        (json!([{}, from(0, 1), from(1, 1), from(2, 1), from(3, 1), from(4, 1)]), "5/derived_from/rate_plan"),
+        (json!([from(0, 1)]), "0/derived_from/rate_plan_name"),
+        (json!([{}, from(2, 1), from(1, 1)]), "1/derived_from/rate_plan_name"),
+        (json!([{}, from(7, 1)]), "1/derived_from/rate_plan_name"),
+        (
+            json!([{}, from(0, 1), from(1, 1), from(2, 1), from(3, 1), from(4, 1)]),
+            "5/derived_from/rate_plan_name",
+        ),
         (json!([{}, from(0, -10_001)]), "1/derived_from"),
         (json!([by_party(), from(0, -8_001)]), "1/derived_from"),
         (
             json!([{"seasonal_amounts": [{"weekdays": ["sunday"], "amount": 500}]}, from(0, -501)]),
             "1/derived_from",
         ),
-        (json!([{}, {"derived_from": {"rate_plan": "Plan 0"}}]), "1/derived_from"),
+        (json!([{}, {"derived_from": {"rate_plan_name": "Plan 0"}}]), "1/derived_from"),
         (
             json!([{}, {"derived_from": from(0, 1)["derived_from"], "adult_amounts": {"1": 1}}]),
             "1/derived_from",
@@ -349,7 +352,7 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
     base["stay_discounts"] = json!([{"min_stay": 7, "percent": 12.5}]);
     base["restrictions"] = json!([{"min_stay": 2, "closed_to_arrival": false, "closed_to_departure": true}]);
     (base["min_advance_days"], base["excludes_promotions"]) = (json!(3), json!(true));
-    let mut sent = line(json!([base, {"derived_from": {"rate_plan": "bar", "percent": -10.5}}]));
+    let mut sent = line(json!([base, {"derived_from": {"rate_plan_name": "bar", "percent": -10.5}}]));
     sent["promotions"] =
         json!([{"code": "WINTER", "amount": 500, "min_stay": 2, "book_until": "2027-01-31"}]);
     let created = api.post(&administrator(), "/v1/hotels", sent.clone()).await;
@@ -373,7 +376,7 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
     let derived = &changed.json["rate_plans"][1];
     assert_eq!(
         (&derived["id"], &derived["derived_from"]),
-        (&plans[1]["id"], &json!({"rate_plan": "Best", "percent": -10.5})),
+        (&plans[1]["id"], &json!({"rate_plan_name": "Best", "percent": -10.5})),
         "{}",
         changed.text
     );

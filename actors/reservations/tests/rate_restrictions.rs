@@ -23,7 +23,9 @@ fn days() -> Nights {
 
 fn restrict(bench: &ReservationBench, plan: RatePlanId, own: RestrictionsChange) -> Result<(), Refusal> {
     let change = CalendarChange { restrictions: vec![(plan, own)], ..CalendarChange::default() };
-    bench.call(&administrator(), SetCalendar::one(hotel().id, hotel().room_types[0].id, days(), change))
+    bench
+        .call(&administrator(), SetCalendar::one(hotel().id, hotel().room_types[0].id, days(), change))
+        .map(drop)
 }
 
 /// Each forbids three nights from [`DAY`] on.

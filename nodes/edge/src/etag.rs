@@ -23,6 +23,12 @@ impl ETag {
         Self(format!("\"{version}\""))
     }
 
+    /// The tag of a version of a resource that also has `content` which changes on its own: `"7.hash"`. `If-Match` compares only the
+    /// version, and `If-None-Match` both.
+    pub fn version_with(version: u64, content: &[u8]) -> Self {
+        Self(format!("\"{version}.{}", &Self::of_bytes(content).0[1..]))
+    }
+
     /// The tag of content without a version: its hash.
     pub fn of_bytes(bytes: &[u8]) -> Self {
         Self(format!("\"{}\"", data_encoding::BASE64URL_NOPAD.encode(&blake3::hash(bytes).as_bytes()[..12])))
@@ -89,8 +95,11 @@ pub fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u64>, ApiEr
     if named.trim() == "*" {
         return Ok(None);
     }
-    let version =
-        named.trim().strip_prefix('"').and_then(|tag| tag.strip_suffix('"')).and_then(|tag| tag.parse().ok());
+    let version = named
+        .trim()
+        .strip_prefix('"')
+        .and_then(|tag| tag.strip_suffix('"'))
+        .and_then(|tag| tag.split('.').next()?.parse().ok());
     version.map(Some).ok_or_else(ApiError::precondition_failed)
 }
 

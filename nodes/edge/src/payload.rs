@@ -152,8 +152,7 @@ impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<
 /// 415 for another media type; 400 for malformed JSON and repeated members.
 pub fn json_body(request: &Request, bytes: &[u8]) -> poem::Result<serde_json::Value> {
     check_content_type(request)?;
-    let (value, repeated) = parse_json(bytes).map_err(malformed)?;
-    if repeated.is_empty() { Ok(value) } else { Err(invalid(repeated).into()) }
+    Ok(json_value(bytes)?)
 }
 
 pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {
@@ -186,19 +185,24 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
 #[derive(Debug)]
 pub struct Unread<T>(poem::Body, Option<RequestKey>, PhantomData<fn() -> T>);
 
-impl<T: ParseFromJSON> Unread<T> {
-    /// Reads and parses the body.
+impl<T> Unread<T> {
+    /// Reads the body, which the operation checks itself.
     ///
     /// # Errors
-    /// 400 when it is incomplete or invalid.
-    pub async fn read(self) -> Result<T, ApiError> {
+    /// 400 when it is incomplete or malformed, or repeats a member.
+    pub async fn read(self) -> Result<serde_json::Value, ApiError> {
         let bytes =
             self.0.into_bytes().await.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
         if let Some(key) = &self.1 {
             key.set_body(&bytes);
         }
-        parse(&bytes, Nulls::Absent)
+        json_value(&bytes)
     }
+}
+
+fn json_value(bytes: &[u8]) -> Result<serde_json::Value, ApiError> {
+    let (value, repeated) = parse_json(bytes).map_err(malformed)?;
+    if repeated.is_empty() { Ok(value) } else { Err(invalid(repeated)) }
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Unread<T> {

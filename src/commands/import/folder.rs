@@ -46,6 +46,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let hotel = hotel?;
     let calendars = [past?, future?];
     let rooms = rooms?;
+    let faults = lines(&folder, "room-faults.jsonl")?;
     let feeds = feeds?;
     let photos = photos?;
     let records = records?;
@@ -74,7 +75,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     for calendar in &calendars {
         import.calendar(calendar).await.context(unfinished)?;
     }
-    let room_ids = import.rooms(&rooms).await.context(unfinished)?;
+    let room_ids = import.rooms(&rooms, &faults).await.context(unfinished)?;
     let of_kind = |kind: &str| records.iter().filter(|record| record["kind"] == kind).collect::<Vec<_>>();
     if !without_books {
         import
@@ -237,6 +238,8 @@ impl Import<'_> {
                 }
                 let is_empty = update == json!({});
                 (update["from"], update["to"]) = (night["date"].clone(), night["date"].clone());
+                // A price of 0 was meant where it was set.
+                update["allow_zero_price"] = true.into();
                 (!is_empty).then_some(update)
             };
             let updates: Vec<_> = items(&calendar["nights"]).iter().filter_map(update).collect();
@@ -249,7 +252,7 @@ impl Import<'_> {
     }
 
     /// Adds the rooms that are missing. Returns each room's id in the export and here.
-    async fn rooms(&mut self, rooms: &[Value]) -> anyhow::Result<Vec<(Value, Value)>> {
+    async fn rooms(&mut self, rooms: &[Value], faults: &[Value]) -> anyhow::Result<Vec<(Value, Value)>> {
         let known: Value = self.server.get(&format!("{}/rooms", self.base)).await?;
         let today = self.server.get::<Value>(&format!("{}/night-audit", self.base)).await?["date"].take();
         let mut ids = Vec::new();
@@ -265,6 +268,10 @@ impl Import<'_> {
                         &json!({ "condition": room["condition"] }),
                     )
                     .await?;
+                for fault in faults.iter().filter(|fault| fault["room_id"] == room["id"]) {
+                    let body = json!({ "description": fault["description"] });
+                    self.post(&format!("{path}/report-fault"), &body).await?;
+                }
                 for outage in
                     items(&room["outages"]).iter().filter(|outage| outage["to"].as_str() >= today.as_str())
                 {

@@ -85,6 +85,7 @@ struct Outcome {
 #[derive(Debug, Serialize, Deserialize)]
 struct Guess {
     detail: String,
+    #[serde(rename = "line_numbers")]
     lines: Vec<u64>,
 }
 

@@ -97,7 +97,7 @@ async function largeHotel(build) {
   const account = await connectable(build, "large"), { server, nights } = account;
 
   // Each night has other prices than the one before, so that no two can be sent as a range.
-  const season = { months: list(12, (month) => 900 + 20 * month), weekdays: list(7, (day) => 950 + 20 * day) };
+  const season = { month_factors: list(12, (month) => 900 + 20 * month), weekday_factors: list(7, (day) => 950 + 20 * day) };
   const types = list(ROOM_TYPES, (index) => ({ ...roomType(index, 1, RATES), season }));
   // Holds take a room type that is not mapped, so that the sync has an end.
   const unmapped = roomType(ROOM_TYPES, 10_000), hotel = await createHotel(server, "connected", [...types, unmapped]);

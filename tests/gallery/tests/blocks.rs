@@ -32,11 +32,19 @@ async fn a_block_is_made_filled_by_a_list_and_released() {
     assert_well_formed(&form, &new);
     let csrf = form.hidden("csrf");
     let mut fields = vec![("csrf", &*csrf), ("name", "Choir"), ("status", "definite"), ("cut_off", &from)];
-    fields.extend([("new_organiser", "St Mary"), ("company_pays", "room"), ("rooms.0.rate_plan_id", &plan)]);
-    fields.extend([("rooms.0.check_in", &*from), ("rooms.0.check_out", &to), ("rooms.0.amount", "80")]);
-    let too_many = browser.post(&new, &[&fields[..], &[("rooms.0.count", "9000")]].concat()).await;
+    fields.extend([
+        ("new_organiser", "St Mary"),
+        ("company_pays", "room"),
+        ("allotments.0.rate_plan_id", &plan),
+    ]);
+    fields.extend([
+        ("allotments.0.check_in", &*from),
+        ("allotments.0.check_out", &to),
+        ("allotments.0.amount", "80"),
+    ]);
+    let too_many = browser.post(&new, &[&fields[..], &[("allotments.0.count", "9000")]].concat()).await;
     assert!(too_many.has(": Too few rooms are free for the night of"), "{}", too_many.body);
-    let path = browser.post(&new, &[&fields[..], &[("rooms.0.count", "2")]].concat()).await.location;
+    let path = browser.post(&new, &[&fields[..], &[("allotments.0.count", "2")]].concat()).await.location;
 
     let wrong =
         send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Name\tArrival\nAda\tsoon\nBo\t")]).await;

@@ -185,8 +185,16 @@ async fn the_changes_of_rooms_and_blocks_reach_an_open_chart() {
     let plan = room_type.rate_plans[0].id.to_string();
     let [from, to] = [3, 5].map(|days| today.plus_days(days).to_string());
     let mut fields = vec![("csrf", &*csrf), ("name", "Choir"), ("status", "tentative"), ("cut_off", &from)];
-    fields.extend([("new_organiser", "St Mary"), ("company_pays", "room"), ("rooms.0.rate_plan_id", &plan)]);
-    fields.extend([("rooms.0.check_in", &*from), ("rooms.0.check_out", &to), ("rooms.0.count", "2")]);
+    fields.extend([
+        ("new_organiser", "St Mary"),
+        ("company_pays", "room"),
+        ("allotments.0.rate_plan_id", &plan),
+    ]);
+    fields.extend([
+        ("allotments.0.check_in", &*from),
+        ("allotments.0.check_out", &to),
+        ("allotments.0.count", "2"),
+    ]);
     let block = browser.post(&new, &fields).await.location;
     assert_eq!(near.update(browser).await, Update::Rooms(0));
     browser.post(&format!("{block}/release"), &[("csrf", &csrf)]).await;

@@ -23,7 +23,7 @@ async fn one_mailbox_cannot_book_a_whole_block_and_its_link_can_be_closed_and_re
     let plan = admin.offers(&id, &Stay::from_day(30, 2)).await.remove(0)["rate_plan_id"].take();
     let block = json!({
         "name": "Meyer wedding", "status": "definite", "cut_off": day(20), "company_id": organiser["id"], "company_pays": "room",
-        "rooms": [{"rate_plan_id": plan, "check_in": day(30), "check_out": day(32), "count": 18, "amount": 9_000}],
+        "allotments": [{"rate_plan_id": plan, "check_in": day(30), "check_out": day(32), "count": 18, "amount": 9_000}],
     });
     let block = admin.post(&format!("{property}/blocks"), &block).await.expect(201).json();
     let (path, code) = (format!("{property}/blocks/{}", text(&block["id"])), &block["promo_code"]);

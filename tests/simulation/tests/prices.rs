@@ -19,15 +19,15 @@ const TODAY: Date = Date(20_780);
 
 fn any_hotel(rng: &mut Rng) -> Hotel {
     let mut amount = |from, to| rng.between(from, to);
-    let terms = json!({"free_until_hours": 24, "penalty_percent": 80});
+    let terms = json!({"free_until_hours": 24, "fee_percent": 80});
     let mut room = |name: &str, sleeps: u8| {
         let derived = match amount(0, 2) {
-            0 => json!({"rate_plan": "Flexible", "percent": amount(-3_000, 3_000) as f64 / 100.0}),
-            1 => json!({"rate_plan": "Flexible", "amount": amount(-999, 999)}),
-            _ => json!({"rate_plan": "Flexible", "amount_per_person": amount(-199, 1_999)}),
+            0 => json!({"rate_plan_name": "Flexible", "percent": amount(-3_000, 3_000) as f64 / 100.0}),
+            1 => json!({"rate_plan_name": "Flexible", "amount": amount(-999, 999)}),
+            _ => json!({"rate_plan_name": "Flexible", "amount_per_person": amount(-199, 1_999)}),
         };
         json!({"name": name, "sleeps": sleeps, "cots": amount(0, 1), "rooms": 20,
-        "season": {"months": ([amount(800, 1_300); 12]), "weekdays": ([(); 7].map(|()| amount(800, 1_300)))},
+        "season": {"month_factors": ([amount(800, 1_300); 12]), "weekday_factors": ([(); 7].map(|()| amount(800, 1_300)))},
         "rate_plans": [
             {"name": "Flexible", "amount": amount(9_000, 12_000), "cancellation": terms, "meal_amount": amount(0, 900),
                 "adult_amounts": {"1": amount(7_000, 9_000), "3": amount(12_000, 15_000)},

@@ -3,20 +3,20 @@
 mod mapping;
 mod status;
 
-use api_types::{Body, expected_version, id_in_path, scope};
+use api_types::{Body, Update, expected_version, id_in_path, scope};
 use contracts::channels::{
     CloseConnection, CompareConnection, Connection, Disconnect, GetConnection, GetWebhookSerial,
     PokeConnection, Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::reservations::{self, GetManagedHotel};
 use domain::{Hotel, HotelId};
-use edge::{ApiError, Caller, IfMatch, Json, MergePatch, NoContent, SignedIn, WithETag, problem_types};
+use edge::{ApiError, Caller, IfMatch, Json, NoContent, SignedIn, Unchecked, WithETag, problem_types};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
 use use_cases::connection::{self, ChannelConnectionCreate, suggestions};
 
-use self::mapping::{ChannelConnectionUpdate, ChannelPreview};
+use self::mapping::{ChannelPreview, ConnectionSettings, check_ids};
 use self::status::ChannelConnection;
 use super::{Dependencies, Tag, problem};
 
@@ -97,17 +97,17 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The hotel
         hotel_id: Path<String>,
-        change: MergePatch<ChannelConnectionUpdate>,
+        change: Unchecked<Update<ConnectionSettings>, true>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
         let call = caller.call();
-        let change = change.0;
+        let new = api_types::changes(&change)?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let mapping = match change.mapping {
-            Some(mapping) => Some(mapping.checked(&self.hotel(&call, hotel).await?)?),
-            None => None,
-        };
-        let request = UpdateConnection { hotel, mapping, is_on: change.active, expect };
+        let mapping = change.sent("mapping", new.mapping);
+        if let Some(mapping) = &mapping {
+            check_ids(mapping, &self.hotel(&call, hotel).await?).map_err(api_types::invalid)?;
+        }
+        let request = UpdateConnection { hotel, mapping, is_on: change.sent("active", new.active), expect };
         Ok(self.shown(*self.shared.call(&call, request).await?))
     }
 

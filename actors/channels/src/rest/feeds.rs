@@ -107,6 +107,25 @@ impl Api {
         Ok(CreatedUnversioned { location: format!("/v1/hotels/{hotel}/feeds/{}", feed.id), value: feed })
     }
 
+    /// Get a portal's calendar feed
+    ///
+    /// With the result of its last fetch.
+    #[oai(path = "/hotels/:hotel_id/feeds/:feed_id", method = "get", operation_id = "getCalendarFeed")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The feed
+        feed_id: Path<String>,
+    ) -> Result<Json<CalendarFeed>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let id: domain::FeedId = api_types::id_in_path(&feed_id)?;
+        let listed = feeds::list(&self.shared.client, &caller.call(), hotel).await.map_err(failed)?;
+        let found = listed.into_iter().find(|(feed, _)| feed.id == id);
+        Ok(Json(self.response(found.ok_or_else(|| problem(Refusal::NoSuchFeed))?)))
+    }
+
     /// Stop reading a calendar feed
     ///
     /// Its closures end. The reservations that were made of them stay.

@@ -1,11 +1,15 @@
 //! The inbox, for staff. Messages are delivered through the API of `reservations`, whose response is a reservation.
 
-use api_types::channel_message::{ChannelAmounts, ChannelMessage, ChannelMessageStatus};
-use api_types::{Money, scope};
-use contracts::channels::{ExchangeRate, GetMessage, ListMessages, Resolution, ResolveMessage, Side};
+use api_types::channel_message::{ChannelMessage, ChannelMessageStatus};
+use api_types::{Body, OptionalBody, scope};
+use contracts::channels::{
+    ChannelAmounts, ExchangeRate, GetMessage, ListMessages, Resolution, ResolveMessage, Side,
+};
+use domain::{Money, ReservationId, RoomTypeId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
+use input::{Code, Faults, Input, Secret};
+use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
 
 use super::Tag;
 
@@ -13,74 +17,52 @@ pub(super) struct Api {
     pub(super) shared: super::Dependencies,
 }
 
-/// The answer to a problem of a message.
-#[derive(Object)]
+/// A choice among the answers that a message offers.
+#[derive(Input)]
+#[input(check = Self::check_pair)]
 struct ChannelMessageResolve {
     /// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
-    /// `accept` answers its `doubts`; an unknown status then counts as confirmed.
     action: ChannelMessageAction,
-    /// For `map_room`: that of the problem.
-    #[oai(validator(max_length = 100))]
-    room_code: Option<String>,
-    /// For `map_room`: the hotel's room type.
-    #[oai(validator(max_length = 40))]
-    room_type_id: Option<String>,
-    /// For `set_rate`: any amount in the portal's currency, such as 100.00.
-    channel_price: Option<Money>,
-    /// For `set_rate`: its value in the hotel's currency.
-    hotel_price: Option<Money>,
-    /// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
-    amounts: Option<ChannelAmounts>,
-    /// For `same_booking` and `other_booking`: that of the problem.
-    #[oai(validator(max_length = 30))]
-    reservation_id: Option<String>,
+    /// The import that `same_booking` or `other_booking` is about: a message can resemble several.
+    reservation_id: Option<ReservationId>,
+}
+
+impl ChannelMessageResolve {
+    fn check_pair(&self, faults: &mut Faults) {
+        let is_pair =
+            matches!(self.action, ChannelMessageAction::SameBooking | ChannelMessageAction::OtherBooking);
+        faults.require("reservation_id", !is_pair || self.reservation_id.is_some(), Code::new("missing"));
+        faults.forbid_with(("reservation_id", self.reservation_id.is_some()), ("action", !is_pair));
+    }
 }
 
 /// A way to resolve a message.
-#[derive(Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[derive(Clone, Copy, Input)]
 enum ChannelMessageAction {
     Dismiss,
-    MapRoom,
-    SetRate,
     KeepDesk,
     TakeChannel,
-    Accept,
     SameBooking,
     OtherBooking,
 }
 
-impl ChannelMessageResolve {
-    fn into_contract(self) -> Result<Resolution, ApiError> {
-        let missing = |at: &str| ApiError::unprocessable(at, "is required for this action");
-        let price = |money: Option<Money>, at: &str| money.ok_or_else(|| missing(at))?.into_contract(at);
-        Ok(match self.action {
-            ChannelMessageAction::Dismiss => Resolution::Dismiss,
-            ChannelMessageAction::MapRoom => Resolution::MapRoom {
-                room: self.room_code.ok_or_else(|| missing("/room_code"))?,
-                room_type: api_types::id_in_body(
-                    &self.room_type_id.ok_or_else(|| missing("/room_type_id"))?,
-                    "/room_type_id",
-                )?,
-            },
-            ChannelMessageAction::SetRate => Resolution::SetRate(ExchangeRate {
-                from: price(self.channel_price, "/channel_price")?,
-                to: price(self.hotel_price, "/hotel_price")?,
-            }),
-            ChannelMessageAction::KeepDesk => Resolution::Pick(Side::Desk),
-            ChannelMessageAction::TakeChannel => Resolution::Pick(Side::Portal),
-            ChannelMessageAction::SameBooking | ChannelMessageAction::OtherBooking => Resolution::Pair {
-                reservation: api_types::id_in_body(
-                    &self.reservation_id.ok_or_else(|| missing("/reservation_id"))?,
-                    "/reservation_id",
-                )?,
-                is_same: matches!(self.action, ChannelMessageAction::SameBooking),
-            },
-            ChannelMessageAction::Accept => Resolution::Accept(Box::new(
-                self.amounts.map(ChannelAmounts::into_contract).transpose()?.unwrap_or_default(),
-            )),
-        })
-    }
+/// The room type of a portal's room.
+#[derive(Input)]
+struct ChannelMessageRoom {
+    /// That of the problem.
+    #[input(Secret<0, 100>)]
+    room_code: String,
+    /// The hotel's room type.
+    room_type_id: RoomTypeId,
+}
+
+/// A rate of exchange.
+#[derive(Input)]
+struct ChannelMessageRate {
+    /// Any amount in the portal's currency, such as 100.00.
+    channel_price: Money,
+    /// Its value in the hotel's currency.
+    hotel_price: Money,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Channels")]
@@ -119,8 +101,8 @@ impl Api {
 
     /// Resolve a message from a portal
     ///
-    /// Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
-    /// revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
+    /// Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again. 404 if a later
+    /// revision has replaced the message, and 409 if it has no such problem.
     #[oai(
         path = "/hotels/:hotel_id/channel-messages/:message_id/resolve",
         method = "post",
@@ -133,14 +115,97 @@ impl Api {
         hotel_id: Path<String>,
         /// The message
         message_id: Path<String>,
-        body: Json<ChannelMessageResolve>,
+        body: Body<ChannelMessageResolve>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let message = api_types::id_in_path(&message_id)?;
+        let reservation = body.0.reservation_id.unwrap_or_else(ReservationId::blank);
+        let resolution = match body.0.action {
+            ChannelMessageAction::Dismiss => Resolution::Dismiss,
+            ChannelMessageAction::KeepDesk => Resolution::Pick(Side::Desk),
+            ChannelMessageAction::TakeChannel => Resolution::Pick(Side::Portal),
+            ChannelMessageAction::SameBooking => Resolution::Pair { reservation, is_same: true },
+            ChannelMessageAction::OtherBooking => Resolution::Pair { reservation, is_same: false },
+        };
+        self.answer(&caller, &hotel_id, &message_id, resolution).await
+    }
+
+    /// Map the room of a message
+    ///
+    /// Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+    #[oai(
+        path = "/hotels/:hotel_id/channel-messages/:message_id/map-room",
+        method = "post",
+        operation_id = "mapChannelMessageRoom"
+    )]
+    async fn map_room(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The message
+        message_id: Path<String>,
+        body: Body<ChannelMessageRoom>,
+    ) -> Result<Json<ChannelMessage>, ApiError> {
+        let resolution = Resolution::MapRoom { room: body.0.room_code, room_type: body.0.room_type_id };
+        self.answer(&caller, &hotel_id, &message_id, resolution).await
+    }
+
+    /// Set the rate of exchange of a message
+    ///
+    /// Answers the problem `currency`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+    #[oai(
+        path = "/hotels/:hotel_id/channel-messages/:message_id/set-rate",
+        method = "post",
+        operation_id = "setChannelMessageRate"
+    )]
+    async fn set_rate(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The message
+        message_id: Path<String>,
+        body: Body<ChannelMessageRate>,
+    ) -> Result<Json<ChannelMessage>, ApiError> {
+        let resolution =
+            Resolution::SetRate(ExchangeRate { from: body.0.channel_price, to: body.0.hotel_price });
+        self.answer(&caller, &hotel_id, &message_id, resolution).await
+    }
+
+    /// Accept a message with doubts
+    ///
+    /// Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need `refunds:write`. One
+    /// that is absent stays as it was read. The response is that of `resolveChannelMessage`.
+    #[oai(
+        path = "/hotels/:hotel_id/channel-messages/:message_id/accept",
+        method = "post",
+        operation_id = "acceptChannelMessage"
+    )]
+    async fn accept(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The message
+        message_id: Path<String>,
+        body: OptionalBody<ChannelAmounts>,
+    ) -> Result<Json<ChannelMessage>, ApiError> {
+        let resolution = Resolution::Accept(Box::new(body.0));
+        self.answer(&caller, &hotel_id, &message_id, resolution).await
+    }
+}
+
+impl Api {
+    async fn answer(
+        &self,
+        caller: &SignedIn,
+        hotel: &str,
+        message: &str,
+        resolution: Resolution,
+    ) -> Result<Json<ChannelMessage>, ApiError> {
+        let hotel = api_types::id_in_path(hotel)?;
+        let message = api_types::id_in_path(message)?;
         let call = caller.call();
-        self.shared
-            .call(&call, ResolveMessage { hotel, message, resolution: body.0.into_contract()? })
-            .await?;
+        self.shared.call(&call, ResolveMessage { hotel, message, resolution }).await?;
         Ok(Json(self.shared.call(&call, GetMessage { hotel, message, waits: true }).await?.into()))
     }
 }

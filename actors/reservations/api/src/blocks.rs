@@ -2,13 +2,13 @@
 
 use api_types::{Body, Members, Update, scope};
 use contracts::reservations::{
-    Block, BlockDetails, GetBlock, GetBlockExposure, GetHotel, ListBlockReservations, ListBlocks, PutBlock,
-    Refusal, ReleaseBlock, ReplaceBlockLink, RoomNights,
+    Block, BlockDetails, GetBlock, GetBlockExposure, GetHotel, ListBlockReservations, ListBlocks,
+    ListChangedBlocks, PutBlock, Refusal, ReleaseBlock, ReplaceBlockLink, RoomNights,
 };
 use domain::ReservationId;
 use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use group::Failure;
-use input::Faults;
+use input::{Faults, Input, Secret};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::import::Mode;
@@ -75,11 +75,11 @@ struct BlockExposure {
 }
 
 /// The guests of a block.
-#[derive(Object)]
-#[oai(rename = "RoomingList")]
+#[derive(Input)]
+#[input(name = "RoomingList")]
 struct RoomingListFile {
     /// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
-    #[oai(validator(min_length = 1, max_length = 500000))]
+    #[input(Secret<1, 500_000>)]
     csv: String,
 }
 
@@ -122,6 +122,7 @@ impl Api {
     ///
     /// By their last check-out, also those that are released or cancelled.
     #[oai(path = "/hotels/:hotel_id/blocks", method = "get", operation_id = "listBlocks")]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
@@ -131,23 +132,32 @@ impl Api {
         from: Parameter<Option<edge::Date>>,
         /// Only those whose first night is this one or an earlier one
         to: Parameter<Option<edge::Date>>,
+        /// Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+        updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<BlockResponse>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let limit = limit.0.get();
         let from = from.0.map(api_types::contract_date);
         let to = to.0.map(api_types::contract_date);
         let cursors = self.0.cursors.of(&caller);
-        let list = ("listBlocks", hotel, from, to);
-        let after = cursors.decode(&list, cursor.0)?;
-        let request = ListBlocks { hotel, from, to, after, is_reversed: false, limit: limit as u32 + 1 };
-        let mut blocks = self.0.call(&caller.call(), request).await?;
-        let has_more = blocks.len() > limit;
-        blocks.truncate(limit);
-        let last = blocks.last().filter(|_| has_more);
-        let next_cursor = last.map(|last| cursors.encode(&list, &(last.dates().check_out(), last.id)));
-        Ok(Json(Page::new(blocks, next_cursor).map(|block| self.response(block))))
+        let since = updated_since.0.map(protocol::Timestamp::from);
+        let list = ("listBlocks", hotel, from, to, since);
+        let size = limit.0.get() as u32 + 1;
+        let page = if let Some(since) = since {
+            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, domain::BlockId(0)));
+            let blocks = self
+                .0
+                .call(&caller.call(), ListChangedBlocks { hotel, from, to, after, limit: size })
+                .await?;
+            cursors.page(blocks, limit.0, &list, |block| (block.updated_at, block.id))
+        } else {
+            let after = cursors.decode(&list, cursor.0)?;
+            let request = ListBlocks { hotel, from, to, after, is_reversed: false, limit: size };
+            let blocks = self.0.call(&caller.call(), request).await?;
+            cursors.page(blocks, limit.0, &list, |block| (block.dates().check_out(), block.id))
+        };
+        Ok(Json(page.map(|block| self.response(block))))
     }
 
     /// Get a block
@@ -167,7 +177,7 @@ impl Api {
 
     /// Change a block
     ///
-    /// Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
+    /// Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It cannot have fewer rooms than are picked up:
     /// 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
     #[oai(path = "/hotels/:hotel_id/blocks/:block_id", method = "patch", operation_id = "updateBlock")]
     async fn update(
@@ -325,7 +335,7 @@ impl Api {
         /// If true, nothing changes: the response is the result that the list would have
         #[oai(default)]
         dry_run: Parameter<bool>,
-        file: Json<RoomingListFile>,
+        file: Body<RoomingListFile>,
     ) -> Result<Json<RoomingListResult>, ApiError> {
         let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
         let call = caller.call();

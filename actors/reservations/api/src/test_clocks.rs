@@ -1,12 +1,14 @@
 //! Operations on test clocks, for staff of stores with the sandbox bank. A hotel has at most one, so its id is the hotel's.
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
 use domain::HotelId;
+use domain::input::Instant;
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn};
 use group::{Call, Failure};
+use input::Input;
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
@@ -34,20 +36,21 @@ impl From<contracts::reservations::TestClock> for TestClock {
 }
 
 /// A test clock to create.
-#[derive(Debug, Object)]
+#[derive(Input)]
 struct TestClockCreate {
     /// The hotel.
-    #[oai(validator(max_length = 64))]
-    hotel_id: String,
+    hotel_id: HotelId,
     /// Advances the clock to this time at once. If omitted, it shows the server's time.
-    now: Option<edge::Instant>,
+    #[input(Option<Instant>)]
+    now: Option<Timestamp>,
 }
 
 /// The new time of a test clock.
-#[derive(Debug, Object)]
+#[derive(Input)]
 struct TestClockAdvance {
     /// The time, not before that of the clock, and at most 730 days after the server's.
-    now: edge::Instant,
+    #[input(Instant)]
+    now: Timestamp,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::TestClocks")]
@@ -61,9 +64,9 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        new: Json<TestClockCreate>,
+        new: Body<TestClockCreate>,
     ) -> Result<CreatedUnversioned<TestClock>, ApiError> {
-        let hotel = api_types::id_in_body::<HotelId>(&new.0.hotel_id, "/hotel_id")?;
+        let TestClockCreate { hotel_id: hotel, now: to } = new.0;
         if !self.0.links.sandbox {
             return Err(Problem::new(&problems::SANDBOX_ONLY)
                 .detail(
@@ -72,7 +75,6 @@ impl Api {
                 )
                 .into());
         }
-        let to = new.0.now.map(Timestamp::from);
         let call = caller.call().part(&hotel.to_string());
         let clock = self.0.call(&call, CreateTestClock { hotel, to }).await?;
         let clock = self.reach(&caller.call(), clock, to).await?;
@@ -141,10 +143,10 @@ impl Api {
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        advance: Json<TestClockAdvance>,
+        advance: Body<TestClockAdvance>,
     ) -> Result<Json<TestClock>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let to = Timestamp::from(advance.0.now);
+        let to = advance.0.now;
         let call = caller.call();
         let clock = self.0.call(&call, AdvanceTestClock { hotel, to }).await?;
         Ok(Json(self.reach(&caller.call(), clock, Some(to)).await?.into()))

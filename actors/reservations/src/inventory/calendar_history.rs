@@ -59,10 +59,17 @@ pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<Cale
     runs
 }
 
+/// The version of a hotel's calendars, from that of the hotel and its row of [`LAST_CALENDAR_CHANGE`]. Each term only grows.
+pub(super) fn version(hotel_version: u32, counts: Option<(u32, u32)>) -> u32 {
+    let (changes, undone) = counts.unwrap_or_default();
+    hotel_version.wrapping_add(changes).wrapping_add(undone)
+}
+
 /// Records a change by staff or a client. The request must have at least one edit.
 pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, replaced: Vec<CalendarEdit>) {
-    let SetCalendar { hotel, edits } = request;
-    let number = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or(0) + 1;
+    let SetCalendar { hotel, edits, .. } = request;
+    let (last, undone) = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or_default();
+    let number = last + 1;
     let room_types: BTreeSet<_> = edits.iter().map(|edit| edit.room_type).collect();
     let change = RecordedChange {
         number,
@@ -73,7 +80,7 @@ pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, re
         room_types: room_types.into_iter().collect(),
         undone: false,
     };
-    turn.put(&LAST_CALENDAR_CHANGE, &hotel, &number);
+    turn.put(&LAST_CALENDAR_CHANGE, &hotel, &(number, undone));
     let mut parts = 0;
     for part in replaced.chunks(EDITS_PER_PART) {
         turn.put(&REPLACED_NIGHTS, &(hotel, number, parts), &part.to_vec());
@@ -107,7 +114,9 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChan
     }
     let replaced = turn.scan(&REPLACED_NIGHTS, &(hotel, number), parts as usize);
     let edits = replaced.into_iter().flat_map(|(_, edits)| edits).collect();
-    set_calendar::apply(turn, &SetCalendar { hotel, edits })?;
+    set_calendar::apply(turn, &SetCalendar::new(hotel, edits))?;
+    let (last, undone) = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or_default();
+    turn.put(&LAST_CALENDAR_CHANGE, &hotel, &(last, undone + 1));
     remove_replaced(turn, hotel, number, parts);
     let change = RecordedChange { undone: true, ..change };
     turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, parts: 0 });

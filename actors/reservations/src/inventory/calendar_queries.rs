@@ -1,7 +1,8 @@
 //! The nights of a room type for staff: inventory, restrictions and prices.
 
 use contracts::reservations::{
-    CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
+    CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, GetCalendarVersion, ListCalendarChanges,
+    RecordedChange, Refusal,
 };
 use contracts::scope;
 use group::View;
@@ -9,7 +10,7 @@ use protocol::Principal;
 
 use super::calendar::{Calendar, check_bounds};
 use crate::access;
-use crate::state::{CALENDAR_CHANGES, HOTELS};
+use crate::state::{CALENDAR_CHANGES, HOTELS, LAST_CALENDAR_CHANGE};
 
 pub(crate) fn get_calendar(
     view: &View<'_>,
@@ -29,6 +30,16 @@ pub(crate) fn get_calendar(
         (night, calendar.night(night), prices.collect())
     };
     Ok(nights.each().map(priced).collect())
+}
+
+pub(crate) fn get_version(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetCalendarVersion,
+) -> Result<u32, Refusal> {
+    access::require(caller, request.hotel, scope::RATES_READ)?;
+    let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?;
+    Ok(super::calendar_history::version(hotel.version, view.get(&LAST_CALENDAR_CHANGE, &request.hotel)))
 }
 
 pub(crate) fn list_changes(

@@ -1,10 +1,11 @@
 //! Sets rates, inventory or restrictions for a range of nights. Either all edits apply or none does.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::events::{Change, EventObject, EventType, RatesChange, RatesNight};
 use contracts::reservations::{
-    CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, InvalidField, Nights, Refusal, SetCalendar,
+    CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, CalendarOutcome, InvalidField, Nights, Refusal,
+    SetCalendar,
 };
 use contracts::scope;
 use contracts::search::UpdateNights;
@@ -13,17 +14,27 @@ use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
-use crate::state::HOTELS;
+use crate::state::{HOTELS, LAST_CALENDAR_CHANGE};
 use crate::{Reservations, access, clock, events};
 
-pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalendar) -> Result<(), Refusal> {
+pub(crate) fn set_calendar(
+    turn: &mut Turn<'_, Reservations>,
+    request: SetCalendar,
+) -> Result<CalendarOutcome, Refusal> {
     access::require(turn.caller(), request.hotel, scope::RATES_WRITE)?;
     if !(1..=CALENDAR_EDITS_MAX).contains(&request.edits.len()) {
         return Err(Refusal::Invalid(InvalidField::CalendarEdits { max: CALENDAR_EDITS_MAX as u32 }));
     }
-    let replaced = apply(turn, &request)?;
+    let mut prices = request.edits.iter().flat_map(|edit| &edit.change.prices);
+    if !request.allows_zero_price && prices.any(|(_, price)| *price == Some(0)) {
+        return Err(Refusal::Invalid(InvalidField::ZeroPrice));
+    }
+    let (replaced, outcome) = apply(turn, &request)?;
+    if request.is_dry_run {
+        return Ok(outcome);
+    }
     calendar_history::record(turn, request, replaced);
-    Ok(())
+    Ok(CalendarOutcome { version: outcome.version.wrapping_add(1), ..outcome })
 }
 
 /// Whether the request's turn may take milliseconds, because it publishes every night from the first to the
@@ -34,13 +45,18 @@ pub(crate) fn is_large(request: &SetCalendar) -> bool {
     span.is_some_and(|span| span.each().take(NIGHTS).count() * request.edits.len() >= NIGHTS)
 }
 
-/// Writes the edits, and returns the edits that undo them. Refuses an edit that is invalid, or that leaves
-/// fewer rooms than are taken.
+/// Writes the edits, and returns the edits that undo them, and the outcome with the version before them. Refuses an
+/// edit that is invalid, or that leaves fewer rooms than are taken.
 pub(super) fn apply(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCalendar,
-) -> Result<Vec<CalendarEdit>, Refusal> {
-    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?.hotel;
+) -> Result<(Vec<CalendarEdit>, CalendarOutcome), Refusal> {
+    let stored = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?;
+    let version = calendar_history::version(stored.version, turn.get(&LAST_CALENDAR_CHANGE, &request.hotel));
+    if request.expect.is_some_and(|expected| expected != version) {
+        return Err(Refusal::Changed);
+    }
+    let hotel = stored.hotel;
     let mut by_type: BTreeMap<RoomTypeId, Vec<&CalendarEdit>> = BTreeMap::new();
     for edit in &request.edits {
         check_bounds(edit.nights)?;
@@ -48,6 +64,8 @@ pub(super) fn apply(
     }
     let mut changed = Vec::new();
     let mut replaced = Vec::new();
+    let mut dates = BTreeSet::new();
+    let mut room_types = BTreeSet::new();
     for (id, edits) in by_type {
         let room_type =
             hotel.room_types.iter().find(|known| known.id == id).ok_or(Refusal::NoSuchRoomType)?;
@@ -55,18 +73,28 @@ pub(super) fn apply(
         check_bounds(nights)?;
         let mut calendar = Calendar::of_turn(turn, id, nights.from, nights.to);
         replaced.extend(calendar_history::replaced(&calendar, &edits));
+        let before: Vec<_> = nights.each().map(|night| (night, calendar.night(night))).collect();
         for edit in &edits {
             check(edit, room_type, &calendar)?;
             edit.each_night().for_each(|night| set(&mut calendar, night, &edit.change));
         }
+        for (night, _) in before.into_iter().filter(|(night, old)| calendar.night(*night) != *old) {
+            dates.insert(night);
+            room_types.insert(id);
+        }
         changed.push((room_type, calendar, nights, edits));
+    }
+    let outcome =
+        CalendarOutcome { version, nights: dates.len() as u32, room_types: room_types.len() as u32 };
+    if request.is_dry_run {
+        return Ok((replaced, outcome));
     }
     // No writes above this line, no refusals below it.
     for (room_type, calendar, nights, edits) in changed {
         calendar.write(turn);
         notify(turn, &hotel, room_type, &calendar, nights, &edits);
     }
-    Ok(replaced)
+    Ok((replaced, outcome))
 }
 
 fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Result<(), Refusal> {

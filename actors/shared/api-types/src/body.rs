@@ -1,6 +1,6 @@
 //! The bodies of requests, read by their [input types](input).
 
-use edge::Unchecked;
+use edge::{ApiError, Unchecked, Unread};
 use input::Input;
 use poem::{FromRequest, Request, RequestBody};
 use poem_openapi::registry::MetaRequest;
@@ -16,6 +16,14 @@ pub struct Body<T>(pub T);
 /// A [`Body`] that can be left out, because all its members are optional. An empty body and `null` are read as `{}`.
 #[derive(Debug)]
 pub struct OptionalBody<T>(pub T);
+
+/// Reads and checks a large body, after its sender was authorised.
+///
+/// # Errors
+/// 400 with all its faults.
+pub async fn read_body<T: Input>(body: Unread<Creation<T>>) -> Result<T, ApiError> {
+    input::read(&body.read().await?).map_err(invalid)
+}
 
 impl<'a, T: Input + Send + Sync> ApiExtractor<'a> for Body<T> {
     edge::request_body!(Creation<T>);

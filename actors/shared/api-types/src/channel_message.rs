@@ -1,10 +1,9 @@
 //! A message of the inbox for portals' bookings.
 
 use contracts::channels::{self, Clash, DoubtKind, GuestField, MessageStatus, Problem, StaySummary};
-use edge::ApiError;
 use poem_openapi::{Enum, Object};
 
-use crate::{Money, date};
+use crate::{Money, Schema, date};
 
 /// The latest message about a portal's booking.
 #[derive(Object)]
@@ -35,7 +34,7 @@ pub struct ChannelMessage {
     /// The values that were not understood, while the message is open.
     doubts: Vec<ChannelDoubt>,
     /// Its amounts as they were read.
-    amounts: ChannelAmounts,
+    booking_amounts: Schema<channels::ChannelAmounts>,
     /// When it was received.
     created_at: edge::Instant,
 }
@@ -59,60 +58,6 @@ enum ChannelDoubtKind {
     Item,
     Figure,
     Sum,
-}
-
-/// The amounts of a portal's booking.
-#[derive(Object)]
-#[oai(skip_serializing_if_is_none)]
-pub struct ChannelAmounts {
-    /// The price of all its rooms.
-    total: Option<Money>,
-    /// The tourist tax within that price.
-    included_tourist_tax: Option<Money>,
-    /// The amount that the portal collects.
-    collected: Option<Money>,
-    /// The amount that was paid to the hotel at the channel manager.
-    paid: Option<Money>,
-    /// The fee of a cancellation or a no-show.
-    cancellation_fee: Option<Money>,
-    /// The portal's commission.
-    commission: Option<Money>,
-}
-
-impl ChannelAmounts {
-    /// Converts the `amounts` of a request.
-    ///
-    /// # Errors
-    /// 400 when a currency does not exist.
-    pub fn into_contract(self) -> Result<channels::ChannelAmounts, ApiError> {
-        let read = |money: Option<Money>, name: &str| {
-            money.map(|money| money.into_contract(&format!("/amounts/{name}"))).transpose()
-        };
-        Ok(channels::ChannelAmounts {
-            total: read(self.total, "total")?,
-            tourist_tax: read(self.included_tourist_tax, "included_tourist_tax")?,
-            collected: read(self.collected, "collected")?,
-            paid: read(self.paid, "paid")?,
-            cancellation_fee: read(self.cancellation_fee, "cancellation_fee")?,
-            commission: read(self.commission, "commission")?,
-        })
-    }
-}
-
-impl From<channels::ChannelAmounts> for ChannelAmounts {
-    fn from(amounts: channels::ChannelAmounts) -> Self {
-        // A negative amount counts as 0.
-        let shown =
-            |money: Option<domain::Money>| money.map(|one| Money::new(one.amount.max(0), one.currency));
-        Self {
-            total: shown(amounts.total),
-            included_tourist_tax: shown(amounts.tourist_tax),
-            collected: shown(amounts.collected),
-            paid: shown(amounts.paid),
-            cancellation_fee: shown(amounts.cancellation_fee),
-            commission: shown(amounts.commission),
-        }
-    }
 }
 
 /// The progress of a message from a portal.
@@ -199,7 +144,7 @@ impl From<channels::ChannelMessage> for ChannelMessage {
         Self {
             cancelled: booking.is_cancelled(),
             doubts: booking.doubts.iter().filter(|_| status.is_open()).map(doubt).collect(),
-            amounts: booking.amounts().into(),
+            booking_amounts: shown(booking.amounts()).into(),
             id: id.to_string(),
             status: status.into(),
             channel: booking.channel,
@@ -213,6 +158,16 @@ impl From<channels::ChannelMessage> for ChannelMessage {
             created_at: received_at.into(),
         }
     }
+}
+
+/// A negative amount counts as 0.
+fn shown(mut all: channels::ChannelAmounts) -> channels::ChannelAmounts {
+    let channels::ChannelAmounts { total, tourist_tax, collected, paid, cancellation_fee, commission } =
+        &mut all;
+    for money in [total, tourist_tax, collected, paid, cancellation_fee, commission].into_iter().flatten() {
+        money.amount = money.amount.max(0);
+    }
+    all
 }
 
 impl From<Problem> for ChannelProblem {

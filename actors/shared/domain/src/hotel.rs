@@ -127,7 +127,7 @@ pub struct Hotel {
     #[input(default, kept)]
     pub invoicing: Invoicing,
     /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
-    #[input(Option<Amount>, kept)]
+    #[input(Option<Amount>, kept, name = "card_incidentals_max_amount")]
     pub card_incidentals_max: Option<i64>,
     /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
     #[input(List<Season, 0, 40>, default, kept)]
@@ -375,7 +375,7 @@ pub struct RatePlan {
     #[input(Option<Name>)]
     pub cancellation_policy: Option<String>,
     /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
-    #[input(Option<Name>, kept)]
+    #[input(Option<Name>, name = "payment_terms_name", kept)]
     pub payment_terms: Option<String>,
     /// Whether only the companies and blocks that name it can book it. Absent: it is public.
     #[input(name = "negotiated", sparse, kept)]
@@ -393,10 +393,10 @@ impl Default for RatePlan {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct SeasonFactors {
     /// From January.
-    #[input([Thousandths; 12])]
+    #[input([Thousandths; 12], name = "month_factors")]
     pub months: [u16; 12],
     /// From Monday.
-    #[input([Thousandths; 7])]
+    #[input([Thousandths; 7], name = "weekday_factors")]
     pub weekdays: [u16; 7],
 }
 

@@ -68,7 +68,7 @@ pub struct SeasonalAmount {
     #[input(Amount)]
     pub amount: i64,
     /// The name of one of the hotel's `seasons`, in place of dates and weekdays.
-    #[input(Option<Name>)]
+    #[input(Option<Name>, name = "season_name")]
     pub season: Option<String>,
 }
 

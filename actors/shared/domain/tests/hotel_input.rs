@@ -24,7 +24,7 @@ fn good() -> Value {
         "longitude": 11.6, "time_zone": "Europe/Berlin", "stars": 4, "description": "By the river.",
         "amenities": ["wifi", "Pool"], "currency": "EUR", "taxes": [{"name": "VAT", "percent": 7.5, "included": true}],
         "email": "desk@grand.example", "room_types": [{"name": "Double", "sleeps": 2, "rooms": 10, "rate_plans": [
-            {"name": "Flexible", "amount": 12000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}}]}]})
+            {"name": "Flexible", "amount": 12000, "cancellation": {"free_until_hours": 24, "fee_percent": 80}}]}]})
 }
 
 #[test]
@@ -182,8 +182,8 @@ fn each_invalid_field_is_reported_with_its_pointer() {
         ),
         (
             "/room_types",
-            room(|room| room["rate_plans"][0]["cancellation"]["penalty_percent"] = json!(101)),
-            "/room_types/0/rate_plans/0/cancellation/penalty_percent",
+            room(|room| room["rate_plans"][0]["cancellation"]["fee_percent"] = json!(101)),
+            "/room_types/0/rate_plans/0/cancellation/fee_percent",
         ),
         (
             "/room_types",
@@ -223,7 +223,7 @@ fn any_town_is_accepted_and_keeps_its_postcode_and_region_until_it_changes() {
 }
 
 fn line(member: &str, value: Value) -> Value {
-    let mut plan = json!({"name": "Flexible", "amount": 12000, "cancellation": {"penalty_percent": 80}});
+    let mut plan = json!({"name": "Flexible", "amount": 12000, "cancellation": {"fee_percent": 80}});
     plan[member] = value;
     json!({"reference": "grand", "name": "Grand", "city": "München", "country": "DE", "latitude": 48.1,
         "longitude": 11.6, "time_zone": "Europe/Berlin", "currency": "EUR",
@@ -239,11 +239,11 @@ fn plan(member: &str, value: Value) -> RatePlan {
 
 #[test]
 fn terms_are_read_and_an_import_without_payment_terms_keeps_them() {
-    for rule in [json!({"penalty_nights": 1}), json!({"penalty_nights": 1, "penalty_percent": 0})] {
+    for rule in [json!({"fee_nights": 1}), json!({"fee_nights": 1, "fee_percent": 0})] {
         assert_eq!(plan("cancellation", rule).cancellation.penalty, Penalty::Nights(1));
     }
-    let rule = json!({"free_until_hours": 72, "penalty_nights": 1,
-        "steps": [{"hours_before": 24, "penalty_percent": 100}]});
+    let rule = json!({"free_until_hours": 72, "fee_nights": 1,
+        "steps": [{"hours_before": 24, "fee_percent": 100}]});
     let step = CancellationStep { hours_before: 24, penalty: Penalty::Percent(100) };
     assert_eq!(plan("cancellation", rule).cancellation.steps, [step]);
     assert_eq!(plan("payment", json!({"due": "deposit", "percent": 100})).payment, PaymentTerms::default());
@@ -261,8 +261,8 @@ fn terms_are_read_and_an_import_without_payment_terms_keeps_them() {
 #[test]
 fn terms_that_cannot_work_are_refused_by_field() {
     let steps = |steps: &[(u32, u8)]| {
-        let step = |(hours, percent): &(u32, u8)| json!({"hours_before": hours, "penalty_percent": percent});
-        json!({"free_until_hours": 72, "penalty_percent": 20, "steps": steps.iter().map(step).collect::<Value>()})
+        let step = |(hours, percent): &(u32, u8)| json!({"hours_before": hours, "fee_percent": percent});
+        json!({"free_until_hours": 72, "fee_percent": 20, "steps": steps.iter().map(step).collect::<Value>()})
     };
     for (pointer, value) in [
         ("payment/due", json!({"due": "later"})),
@@ -270,11 +270,11 @@ fn terms_that_cannot_work_are_refused_by_field() {
         ("payment/percent", json!({"due": "deposit", "percent": 101})),
         ("payment/percent", json!({"due": "guarantee", "percent": 30})),
         ("payment/charge_days_before", json!({"due": "at_hotel", "charge_days_before": 3})),
-        ("cancellation/penalty_percent", json!({"free_until_hours": 24})),
-        ("cancellation/penalty_nights", json!({"penalty_percent": 10, "penalty_nights": 1})),
+        ("cancellation/fee_percent", json!({"free_until_hours": 24})),
+        ("cancellation/fee_nights", json!({"fee_percent": 10, "fee_nights": 1})),
         ("cancellation/steps/0/hours_before", steps(&[(72, 50)])),
         ("cancellation/steps/1/hours_before", steps(&[(24, 50), (48, 80)])),
-        ("cancellation/steps/1/penalty_percent", steps(&[(48, 80), (24, 50)])),
+        ("cancellation/steps/1/fee_percent", steps(&[(48, 80), (24, 50)])),
         ("cancellation/steps", steps(&[(6, 30), (5, 40), (4, 50), (3, 60), (2, 70), (1, 80)])),
     ] {
         let faults = import(&line(pointer.split('/').next().unwrap(), value), None).unwrap_err();
@@ -314,11 +314,11 @@ fn inn() -> Value {
         {"name": "Winter", "valid_from": "2028-12-01", "valid_until": "2029-02-28"},
     ]);
     line["cancellation_policies"] =
-        json!([{"name": "Usual", "cancellation": {"free_until_hours": 48, "penalty_percent": 50}}]);
+        json!([{"name": "Usual", "cancellation": {"free_until_hours": 48, "fee_percent": 50}}]);
     line["payment_terms"] = json!([{"name": "Deposit", "payment": {"due": "deposit", "percent": 30}}]);
     let prices = [("Christmas", 400), ("Winter", 300), ("Weekend", 200)]
-        .map(|(season, amount)| json!({"season": season, "amount": amount}));
-    line["room_types"][0]["rate_plans"] = json!([{"name": "Flexible", "amount": 100, "seasonal_amounts": prices, "cancellation_policy": "Usual", "payment_terms": "Deposit"}]);
+        .map(|(season, amount)| json!({"season_name": season, "amount": amount}));
+    line["room_types"][0]["rate_plans"] = json!([{"name": "Flexible", "amount": 100, "seasonal_amounts": prices, "cancellation_policy": "Usual", "payment_terms_name": "Deposit"}]);
     line
 }
 
@@ -371,7 +371,7 @@ fn a_line_that_spells_its_terms_out_keeps_the_lists_and_what_it_does_not_mention
     );
 
     let mut line = inn();
-    line["room_types"][0]["rate_plans"][0]["cancellation"] = json!({"penalty_percent": 100});
+    line["room_types"][0]["rate_plans"][0]["cancellation"] = json!({"fee_percent": 100});
     assert_eq!(import(&line, None).unwrap_err()[0].code.name, "differs-from-named");
 }
 

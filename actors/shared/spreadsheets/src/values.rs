@@ -10,9 +10,11 @@ pub(crate) const CHILD_AGE: u8 = 8;
 pub(crate) const CHILDREN_MAX: usize = 20;
 
 /// The meaning of `01/02/2027`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, input::Input)]
 pub enum DateOrder {
+    #[input(name = "dmy")]
     DayFirst,
+    #[input(name = "mdy")]
     MonthFirst,
 }
 
@@ -36,7 +38,7 @@ impl std::str::FromStr for DateOrder {
 }
 
 /// The sign before the decimals, which decides the meaning of `1,200`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, input::Input)]
 pub enum DecimalMark {
     Point,
     Comma,

@@ -264,6 +264,7 @@ impl Coded for InvalidField {
                 code!(locale, "invalid-fee-above-difference", max)
             }
             Self::NegativePrice => Code::new("invalid-negative-price"),
+            Self::ZeroPrice => Code::new("invalid-zero-price"),
             Self::NightsBackwards => Code::new("invalid-nights-backwards"),
             Self::TooManyNights { max } => code!(locale, "invalid-too-many-nights", max),
             Self::NightOutOfRange => Code::new("invalid-night-out-of-range"),

@@ -133,11 +133,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let changes = client.call(&desk.call, ListCalendarChanges { hotel, limit: CHANGES }).await?;
     if let (true, Some(edit), Some(edits)) = (context.is_posted(), &edit, edits) {
         // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
+        let request =
+            SetCalendar { allows_zero_price: form.value.allow_zero_price, ..SetCalendar::new(hotel, edits) };
         let mut unseen =
             changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
         if unseen.any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to) {
             context.flash("heed", text!(locale, "desk-calendar-conflict"));
-        } else if form.send(&context, &desk.call, SetCalendar { hotel, edits }).await?.is_some() {
+        } else if form.send(&context, &desk.call, request).await?.is_some() {
             context.flash("", text!(locale, "desk-calendar-updated"));
             return Ok(context.redirect(&desk.href(&format!("/rates?from={from}"))));
         }

@@ -1,111 +1,52 @@
 //! The REST types of a mapping and its preview.
 
-use contracts::channels::{Mapping, RateMapping, RoomMapping};
+use api_types::Schema;
+use contracts::channels::Mapping;
 use contracts::reservations::{BookingPreview, DoubtfulPair};
 use domain::Hotel;
-use edge::{ApiError, Date};
+use edge::Date;
+use input::{Code, Faults, Input};
 use poem_openapi::Object;
 use use_cases::channel_rates::{ChannelNight, Note};
 use use_cases::connection::RoomPreview;
 
-/// Changes. Absent members are unchanged.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
-pub(super) struct ChannelConnectionUpdate {
+/// A connection to a channel manager, as far as it can be changed.
+#[derive(Input)]
+#[input(name = "ChannelConnection")]
+pub(super) struct ConnectionSettings {
     /// Replaces the whole mapping. Its listing changes only while the connection is off.
-    pub mapping: Option<ChannelMapping>,
+    pub mapping: Mapping,
     /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
-    pub active: Option<bool>,
+    pub active: bool,
 }
 
-/// The room types and rate plans that a listing at the channel manager sells.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
-pub(super) struct ChannelMapping {
-    /// One of the connection's `listings`.
-    #[oai(validator(min_length = 1, max_length = 64))]
-    external_id: String,
-    /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
-    #[oai(validator(max_items = 100))]
-    rooms: Vec<ChannelRoomMapping>,
-}
-
-/// The room type of a room at the channel manager.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
-struct ChannelRoomMapping {
-    /// The room at the channel manager.
-    #[oai(validator(min_length = 1, max_length = 64))]
-    external_id: String,
-    /// The room type.
-    #[oai(validator(max_length = 30))]
-    room_type_id: String,
-    /// Each rate at most once. The room's other rates are closed.
-    #[oai(validator(max_items = 100))]
-    rates: Vec<ChannelRateMapping>,
-}
-
-/// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
-#[derive(Object)]
-#[oai(deny_unknown_fields)]
-struct ChannelRateMapping {
-    /// The rate at the channel manager.
-    #[oai(validator(min_length = 1, max_length = 64))]
-    external_id: String,
-    /// A rate plan of the room type.
-    #[oai(validator(max_length = 30))]
-    rate_plan_id: String,
-}
-
-impl ChannelMapping {
-    pub fn new(mapping: &Mapping) -> Self {
-        let rate = |rate: &RateMapping| ChannelRateMapping {
-            external_id: rate.price.clone(),
-            rate_plan_id: rate.rate_plan.to_string(),
+/// Refuses ids that the hotel lacks, which would close the room or the rate without notice.
+pub(super) fn check_ids(mapping: &Mapping, hotel: &Hotel) -> Result<(), Faults> {
+    let mut faults = Faults::default();
+    for (index, room) in mapping.rooms.iter().enumerate() {
+        let path = format!("mapping/room_mappings/{index}");
+        let Some(room_type) = hotel.room_types.iter().find(|own| own.id == room.room_type) else {
+            faults.require(&format!("{path}/room_type_id"), false, Code::new("refused-no-such-room-type"));
+            continue;
         };
-        let room = |room: &RoomMapping| ChannelRoomMapping {
-            external_id: room.room.clone(),
-            room_type_id: room.room_type.to_string(),
-            rates: room.rates.iter().map(rate).collect(),
-        };
-        Self { external_id: mapping.property.clone(), rooms: mapping.rooms.iter().map(room).collect() }
-    }
-
-    /// Reads the ids. One that the hotel lacks would close the room or the rate without notice.
-    pub fn checked(self, hotel: &Hotel) -> Result<Mapping, ApiError> {
-        let mut rooms = Vec::new();
-        for (at, room) in self.rooms.into_iter().enumerate() {
-            let unknown =
-                |member: &str, why: &str| ApiError::invalid(format!("/mapping/rooms/{at}/{member}"), why);
-            let room_type =
-                hotel.room_types.iter().find(|own| room.room_type_id.parse().ok() == Some(own.id));
-            let room_type =
-                room_type.ok_or_else(|| unknown("room_type_id", "not a room type of this hotel"))?;
-            let mut rates = Vec::new();
-            for (at, rate) in room.rates.into_iter().enumerate() {
-                let Some(plan) = rate.rate_plan_id.parse().ok().and_then(|id| room_type.rate_plan(id)) else {
-                    return Err(unknown(
-                        &format!("rates/{at}/rate_plan_id"),
-                        "not a rate plan of this room type",
-                    ));
-                };
-                rates.push(RateMapping { price: rate.external_id, rate_plan: plan.id });
-            }
-            rooms.push(RoomMapping { room: room.external_id, room_type: room_type.id, rates });
+        for (index, rate) in room.rates.iter().enumerate() {
+            let is_known = room_type.rate_plan(rate.rate_plan).is_some();
+            let unknown = Code::new("refused-no-such-rate-plan");
+            faults.require(&format!("{path}/rates/{index}/rate_plan_id"), is_known, unknown);
         }
-        Ok(Mapping { property: self.external_id, rooms })
     }
+    faults.or(())
 }
 
 /// The values that a mapping sends.
 #[derive(Object)]
 pub(super) struct ChannelPreview {
     /// The stored mapping, or else a suggestion.
-    mapping: ChannelMapping,
+    mapping: Schema<Mapping>,
     /// The currency of the amounts.
     currency: String,
     /// The mapped rooms.
-    rooms: Vec<ChannelPreviewRoom>,
+    room_previews: Vec<ChannelPreviewRoom>,
     /// Only with a stored mapping, until the connection is first switched on. `compareChannelConnection` has them read again.
     #[oai(skip_serializing_if_is_none)]
     bookings: Option<ChannelPreviewBookings>,
@@ -219,11 +160,10 @@ impl ChannelPreview {
             calendar: preview.projection.nights.into_iter().map(night).collect(),
             notes: preview.projection.notes.into_iter().map(note).collect(),
         };
-        let rooms = rooms.into_iter().map(room).collect();
         Self {
-            mapping: ChannelMapping::new(mapping),
+            mapping: mapping.clone().into(),
             currency: hotel.currency.to_string(),
-            rooms,
+            room_previews: rooms.into_iter().map(room).collect(),
             bookings: bookings.map(Into::into),
         }
     }

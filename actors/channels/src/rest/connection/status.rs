@@ -7,8 +7,6 @@ use contracts::channels::{
 use edge::{Date, Instant};
 use poem_openapi::{Enum, Object};
 
-use super::mapping::ChannelMapping;
-
 /// A hotel's connection to a channel manager.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
@@ -22,7 +20,7 @@ pub(super) struct ChannelConnection {
     /// The listings of the account at the channel manager, as they were last read.
     listings: Vec<ChannelListing>,
     /// Absent until rooms are mapped.
-    mapping: Option<ChannelMapping>,
+    mapping: Option<api_types::Schema<contracts::channels::Mapping>>,
     /// The address to enter as the channel manager's booking webhook. Without it, bookings arrive by polling.
     webhook_url: String,
     /// The last exchange without a failure.
@@ -68,7 +66,7 @@ struct ChannelListing {
     /// Unless it is the hotel's currency, no price is sent.
     currency: Option<String>,
     /// Its room types.
-    rooms: Vec<ChannelListingRoom>,
+    external_rooms: Vec<ChannelListingRoom>,
 }
 
 /// A room type at the channel manager.
@@ -170,7 +168,7 @@ impl ChannelConnection {
             active: stored.state == ConnectionState::On,
             closing: stored.is_closing,
             listings: stored.properties.into_iter().map(listing).collect(),
-            mapping: stored.mapping.as_ref().map(ChannelMapping::new),
+            mapping: stored.mapping.clone().map(Into::into),
             webhook_url,
             exchanged_at: stored.exchanged_at.map(Instant::from),
             compared_at: stored.compared_at.map(Instant::from),
@@ -203,7 +201,7 @@ fn listing(property: RemoteProperty) -> ChannelListing {
         external_id: property.id,
         name: property.name,
         currency: property.currency.map(|currency| currency.to_string()),
-        rooms: property.rooms.into_iter().map(room).collect(),
+        external_rooms: property.rooms.into_iter().map(room).collect(),
     }
 }
 

@@ -1,79 +1,18 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use api_types::{Bounded, RatePlanRestriction, scope};
+use api_types::{Body, RatePlanRestriction, expected_version, scope};
 use contracts::reservations::{
-    self, CALENDAR_ROOMS_MAX, CalendarEdit, GetBlockedRooms, GetCalendar, Nights, RoomNights, SetCalendar,
+    self, GetBlockedRooms, GetCalendar, GetCalendarVersion, Nights, RoomNights, SetCalendar,
 };
-use domain::{Days, HotelId, RatePlanId, RoomTypeId};
-use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::types::MaybeUndefined;
+use domain::{HotelId, RatePlanId, RoomTypeId};
+use edge::{ApiError, ETag, IfMatch, Page, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
+use super::calendar_update::{CalendarUpdate, Changes, HotelCalendarUpdate, RoomTypeCalendarUpdate};
 use crate::{Shared, Tag};
 
-type Weekday = api_types::Schema<domain::input::Weekday>;
-type StayLength = Bounded<u8, 0, { domain::StayDates::NIGHTS_MAX as usize }>;
-
 pub(crate) struct Api(pub Shared);
-
-/// A price of a rate plan.
-#[derive(Debug, Clone, Object)]
-struct NightPriceUpdate {
-    /// The rate plan.
-    #[oai(validator(max_length = 40))]
-    rate_plan_id: String,
-    /// The price of a room for a night, in minor units; null: the seasonal price again.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    amount: Option<i64>,
-}
-
-/// Changes to the restrictions of one rate plan. Absent fields are unchanged.
-#[derive(Debug, Object)]
-struct RatePlanRestrictionUpdate {
-    /// The rate plan.
-    #[oai(validator(max_length = 40))]
-    rate_plan_id: String,
-    /// Whether the nights are closed for sale.
-    closed: Option<bool>,
-    /// The minimum stay of guests who arrive on these days, in nights.
-    min_stay: Option<StayLength>,
-    /// The maximum stay of guests who arrive on these days, in nights; 0 removes it.
-    max_stay: Option<StayLength>,
-    /// Whether these days are closed to arrival.
-    closed_to_arrival: Option<bool>,
-    /// Whether these days are closed to departure.
-    closed_to_departure: Option<bool>,
-}
-
-/// Changes to each night of a range. Absent fields are unchanged.
-#[derive(Debug, Object)]
-struct CalendarUpdate {
-    /// The first night.
-    from: edge::Date,
-    /// The last night, included.
-    to: edge::Date,
-    /// Only these days of the week; all by default.
-    #[oai(validator(min_items = 1, max_items = 7))]
-    weekdays: Option<Vec<Weekday>>,
-    /// The number of rooms; null: the room type's own number again.
-    #[oai(nullable)]
-    rooms: MaybeUndefined<Bounded<u32, 0, { CALENDAR_ROOMS_MAX as usize }>>,
-    /// Prices of rate plans.
-    #[oai(validator(max_items = 20))]
-    prices: Option<Vec<NightPriceUpdate>>,
-    /// Whether the nights are closed for sale.
-    stop_sell: Option<bool>,
-    /// The minimum stay of guests who arrive on these days, in nights.
-    min_stay: Option<StayLength>,
-    /// Whether these days are closed to arrival.
-    closed_to_arrival: Option<bool>,
-    /// Whether these days are closed to departure.
-    closed_to_departure: Option<bool>,
-    /// Restrictions of single rate plans. They apply in addition to those of the room type.
-    #[oai(validator(max_items = 100))]
-    rate_plan_restrictions: Option<Vec<RatePlanRestrictionUpdate>>,
-}
 
 /// A price of a rate plan.
 #[derive(Debug, Clone, Object)]
@@ -123,30 +62,21 @@ struct RoomTypeCalendar {
     nights: Vec<CalendarNight>,
 }
 
-/// Changes to the calendars of a hotel: at most 5,000 updates.
+/// How much an update of calendars changes. Nights that have its values already do not count.
 #[derive(Debug, Object)]
-struct HotelCalendarUpdate {
-    /// The room types that change.
-    #[oai(validator(min_items = 1, max_items = 50))]
-    room_types: Vec<RoomTypeCalendarUpdate>,
-}
-
-/// Changes to the calendar of a room type, within 732 nights.
-#[derive(Debug, Object)]
-struct RoomTypeCalendarUpdate {
-    /// The room type.
-    #[oai(validator(max_length = 40))]
-    room_type_id: String,
-    /// Where they overlap, the later one applies.
-    #[oai(validator(min_items = 1, max_items = 5000))]
-    updates: Vec<CalendarUpdate>,
+struct CalendarUpdateResult {
+    /// The number of dates on which any value changes.
+    night_count: u32,
+    /// The number of room types of which any value changes.
+    room_type_count: u32,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]
 impl Api {
     /// Get the calendar of a room type
     ///
-    /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
+    /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights. For `If-Match`, the
+    /// `ETag` holds until any of the hotel's prices, inventory or restrictions are set: a booking does not end it.
     #[oai(
         path = "/hotels/:hotel_id/room-types/:room_type_id/calendar",
         method = "get",
@@ -163,22 +93,25 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
-    ) -> Result<Json<Page<CalendarNight>>, ApiError> {
+    ) -> Result<WithETag<Page<CalendarNight>>, ApiError> {
         let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        // It is read first, so that it is never newer than the nights.
+        let version = self.0.call(&caller.call(), GetCalendarVersion { hotel }).await?;
         let found = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
         let blocked = self.0.call(&caller.call(), GetBlockedRooms { hotel, nights }).await?;
         let room_types = self.0.hotel(&caller.call(), hotel).await?.room_types;
         let known = room_types.iter().find(|known| known.id == room_type);
         let known = known.ok_or_else(|| crate::problem(reservations::Refusal::NoSuchRoomType))?;
-        Ok(Json(Page::single(
-            found.into_iter().map(|night| CalendarNight::new(night, known, &blocked)).collect(),
-        )))
+        let nights: Vec<_> =
+            found.into_iter().map(|night| CalendarNight::new(night, known, &blocked)).collect();
+        Ok(WithETag { etag: etag(version, nights.iter()), value: Page::single(nights) })
     }
 
     /// Set rates, inventory or restrictions for a range of nights
     ///
     /// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
+    /// `If-Match` takes the `ETag` of `getCalendar`.
     #[oai(
         path = "/hotels/:hotel_id/room-types/:room_type_id/calendar",
         method = "put",
@@ -187,22 +120,24 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The hotel
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
-        change: MergePatch<CalendarUpdate>,
-    ) -> Result<NoContent, ApiError> {
+        /// If true, nothing changes: the response is the result that the update would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        change: Body<Changes<CalendarUpdate>>,
+    ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
         let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
-        self.0
-            .call(&caller.call(), SetCalendar { hotel, edits: vec![change.0.into_edit(room_type, "")?] })
-            .await?;
-        Ok(NoContent)
+        let room_types = [RoomTypeCalendarUpdate { room_type_id: room_type, updates: vec![change.0] }];
+        self.set(&caller, hotel, &room_types, if_match.0.as_ref(), dry_run.0).await
     }
 
     /// Get the calendar of all room types
     ///
-    /// Rates, availability and restrictions for at most 732 nights. There is one page.
+    /// Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of `getCalendar`.
     #[oai(path = "/hotels/:hotel_id/calendar", method = "get", operation_id = "getHotelCalendar")]
     async fn get_all(
         &self,
@@ -213,10 +148,12 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
-    ) -> Result<Json<Page<RoomTypeCalendar>>, ApiError> {
+    ) -> Result<WithETag<Page<RoomTypeCalendar>>, ApiError> {
         let call = caller.call();
         let mut items = Vec::new();
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let version = self.0.call(&call, GetCalendarVersion { hotel }).await?;
+        let hotel = self.0.hotel(&call, hotel).await?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let blocked = self.0.call(&call, GetBlockedRooms { hotel: hotel.id, nights }).await?;
         for room_type in &hotel.room_types {
@@ -226,7 +163,8 @@ impl Api {
                 found.into_iter().map(|night| CalendarNight::new(night, room_type, &blocked)).collect();
             items.push(RoomTypeCalendar { room_type_id: room_type.id.to_string(), nights });
         }
-        Ok(Json(Page::single(items)))
+        let etag = etag(version, items.iter().flat_map(|item| &item.nights));
+        Ok(WithETag { etag, value: Page::single(items) })
     }
 
     /// Set rates, inventory or restrictions of many nights and room types
@@ -237,66 +175,41 @@ impl Api {
     async fn put_all(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The hotel
         hotel_id: Path<String>,
-        change: MergePatch<HotelCalendarUpdate>,
-    ) -> Result<NoContent, ApiError> {
+        /// If true, nothing changes: the response is the result that the update would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        change: Body<HotelCalendarUpdate>,
+    ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let mut edits = Vec::new();
-        for (nth, room) in change.0.room_types.into_iter().enumerate() {
-            let room_type =
-                api_types::id_in_body(&room.room_type_id, &format!("/room_types/{nth}/room_type_id"))?;
-            for (index, update) in room.updates.into_iter().enumerate() {
-                edits.push(update.into_edit(room_type, &format!("/room_types/{nth}/updates/{index}"))?);
-            }
-        }
-        self.0.call(&caller.call(), SetCalendar { hotel, edits }).await?;
-        Ok(NoContent)
+        self.set(&caller, hotel, &change.0.room_types, if_match.0.as_ref(), dry_run.0).await
     }
 }
 
-impl CalendarUpdate {
-    /// `at` is its JSON pointer.
-    fn into_edit(self, room_type: RoomTypeId, at: &str) -> Result<CalendarEdit, ApiError> {
-        let nights =
-            Nights { from: api_types::contract_date(self.from), to: api_types::contract_date(self.to) };
-        let mut prices = Vec::new();
-        for (index, price) in self.prices.unwrap_or_default().into_iter().enumerate() {
-            let plan = api_types::id_in_body::<RatePlanId>(
-                &price.rate_plan_id,
-                &format!("{at}/prices/{index}/rate_plan_id"),
-            )?;
-            prices.push((plan, price.amount));
-        }
-        let mut restrictions = Vec::new();
-        for (index, own) in self.rate_plan_restrictions.unwrap_or_default().into_iter().enumerate() {
-            let pointer = format!("{at}/rate_plan_restrictions/{index}/rate_plan_id");
-            let change = reservations::RestrictionsChange {
-                closed: own.closed,
-                min_stay: own.min_stay.map(|nights| nights.0),
-                max_stay: own.max_stay.map(|nights| nights.0),
-                closed_to_arrival: own.closed_to_arrival,
-                closed_to_departure: own.closed_to_departure,
-            };
-            restrictions.push((api_types::id_in_body(&own.rate_plan_id, &pointer)?, change));
-        }
-        let rooms = match self.rooms {
-            MaybeUndefined::Undefined => None,
-            MaybeUndefined::Null => Some(None),
-            MaybeUndefined::Value(rooms) => Some(Some(rooms.0)),
+impl Api {
+    async fn set(
+        &self,
+        caller: &SignedIn,
+        hotel: HotelId,
+        room_types: &[RoomTypeCalendarUpdate],
+        if_match: Option<&IfMatch>,
+        is_dry_run: bool,
+    ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
+        let edits =
+            room_types.iter().flat_map(|one| one.updates.iter().map(|update| update.edit(one.room_type_id)));
+        let request = SetCalendar {
+            hotel,
+            edits: edits.collect(),
+            expect: expected_version(if_match)?,
+            allows_zero_price: !room_types.iter().flat_map(|one| &one.updates).any(Changes::has_unmeant_zero),
+            is_dry_run,
         };
-        let change = reservations::CalendarChange {
-            rooms,
-            prices,
-            stop_sell: self.stop_sell,
-            min_stay: self.min_stay.map(|nights| nights.0),
-            closed_to_arrival: self.closed_to_arrival,
-            closed_to_departure: self.closed_to_departure,
-            restrictions,
-        };
-        let bits = |days: Vec<Weekday>| days.into_iter().fold(0, |bits, day| bits | 1 << day.0 as u8);
-        let weekdays = self.weekdays.map_or(Days::ALL.weekdays, bits);
-        Ok(CalendarEdit { room_type, nights, weekdays, change })
+        let outcome = self.0.call(&caller.call(), request).await?;
+        let result =
+            CalendarUpdateResult { night_count: outcome.nights, room_type_count: outcome.room_types };
+        Ok(WithETag::new(outcome.version.into(), result))
     }
 }
 
@@ -323,6 +236,13 @@ impl CalendarNight {
             rate_plan_restrictions: night.restrictions.iter().map(Into::into).collect(),
         }
     }
+}
+
+/// Bookings change the nights without changing the version.
+fn etag<'a>(version: u32, nights: impl Iterator<Item = &'a CalendarNight>) -> ETag {
+    let sold: Vec<_> =
+        nights.flat_map(|night| [night.taken, night.blocked]).flat_map(u32::to_le_bytes).collect();
+    ETag::version_with(version.into(), &sold)
 }
 
 fn ids(hotel_id: &str, room_type: &str) -> Result<(HotelId, RoomTypeId), ApiError> {

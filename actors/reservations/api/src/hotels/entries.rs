@@ -103,7 +103,7 @@ impl Entry for RatePlanInput {
         if let Some(name) = changes.get("cancellation_policy") {
             self.cancellation = name.is_null().then(|| self.plan.cancellation.clone());
         }
-        if let Some(name) = changes.get("payment_terms") {
+        if let Some(name) = changes.get("payment_terms_name") {
             self.payment = name.is_null().then_some(self.plan.payment);
         }
         input::patch(self, changes, faults);
@@ -196,8 +196,7 @@ impl<'a> Entries<'a> {
         Ok(WithETag::new(stored.version.into(), body(entries.swap_remove(at))))
     }
 
-    pub(super) async fn create<T: Entry>(&self, new: &Value) -> Result<Created<Shown<T>>, ApiError> {
-        let new: T = input::read::<T::Body>(new).map_err(api_types::invalid)?.into();
+    pub(super) async fn create<T: Entry>(&self, new: T) -> Result<Created<Shown<T>>, ApiError> {
         let mut is_refused = false;
         let added = self.change::<T>(|list, faults| {
             // Entries on sale come first, so the last entries have been off sale longest.

@@ -1,6 +1,6 @@
 //! Operations on rate plans, extras and promotion codes.
 
-use api_types::{Creation, Schema, Update, scope};
+use api_types::{Body, Schema, Update, scope};
 use domain::input::{PromotionRule, RatePlanInput};
 use domain::{Extra, Promotion};
 use edge::{
@@ -56,12 +56,12 @@ impl Api {
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
-        new: Unchecked<Creation<RatePlanInput>>,
+        new: Body<RatePlanInput>,
     ) -> Result<Created<Schema<RatePlanInput>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, &hotel_id)?
             .of_room_type(&room_type_id)?
             .if_match(if_match.0.as_ref())?;
-        entries.create::<RatePlanInput>(&new.0).await
+        entries.create::<RatePlanInput>(new.0).await
     }
 
     /// Get a rate plan
@@ -164,10 +164,10 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<Extra>>,
+        new: Body<Extra>,
     ) -> Result<Created<Schema<Extra>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
-        entries.create::<Extra>(&new.0).await
+        entries.create::<Extra>(new.0).await
     }
 
     /// Get an extra
@@ -245,10 +245,10 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The hotel
         hotel_id: Path<String>,
-        new: Unchecked<Creation<PromotionRule>>,
+        new: Body<PromotionRule>,
     ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
-        entries.create::<Promotion>(&new.0).await
+        entries.create::<Promotion>(new.0.into()).await
     }
 
     /// Get a promotion code

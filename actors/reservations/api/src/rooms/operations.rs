@@ -9,6 +9,7 @@ use domain::{HotelId, RoomId};
 use edge::{
     ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
+use input::Input;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -17,10 +18,10 @@ use crate::{Shared, Tag, expected_version, problem};
 pub(crate) struct Api(pub Shared);
 
 /// A room's new condition.
-#[derive(Debug, Object)]
+#[derive(Input)]
 struct RoomConditionUpdate {
     /// The condition.
-    condition: Schema<Condition>,
+    condition: Condition,
 }
 
 /// A period in which a room is out of order.
@@ -214,12 +215,12 @@ impl Api {
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
-        change: Json<RoomConditionUpdate>,
+        change: Body<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let hotel = api_types::id_in_path(&hotel_id)?;
         let room = api_types::id_in_path(&room_id)?;
-        let condition = change.0.condition.0;
+        let condition = change.0.condition;
         self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -251,8 +252,7 @@ impl Api {
         let nights = Nights { from, to };
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
         let WithETag { etag, value } = self.read(&caller, hotel, room).await?;
-        let location = format!("/v1/hotels/{hotel}/rooms/{room}/outages/{from}");
-        Ok(Created { location, etag, value })
+        Ok(Created { location: format!("/v1/hotels/{hotel}/rooms/{room}"), etag, value })
     }
 
     /// Return a room to service

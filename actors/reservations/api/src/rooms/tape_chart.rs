@@ -1,8 +1,10 @@
 //! Operations on the stays in numbered rooms.
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
+use domain::{Date, RoomId, StayId};
 use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use input::Input;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -14,20 +16,19 @@ use crate::{Shared, Tag, expected_version};
 pub(crate) struct Api(pub Shared);
 
 /// The room for a stay.
-#[derive(Debug, Object)]
+#[derive(Input)]
 struct RoomAssignment {
     /// The room. One of another type is an upgrade at the same price.
-    #[oai(validator(max_length = 40))]
-    room_id: String,
+    room_id: RoomId,
     /// The first night in this room, for a move during the stay. By default the first night that is not over.
-    from: Option<edge::Date>,
+    from: Option<Date>,
 }
 
 /// The rooms of a hotel, and their stays.
 #[derive(Debug, Object)]
 struct TapeChart {
     /// By number.
-    rooms: Vec<Room>,
+    numbered_rooms: Vec<Room>,
     /// By their first night.
     bars: Vec<TapeChartBar>,
     /// The nights without a stay that portals have closed, each under one feed.
@@ -72,7 +73,7 @@ impl From<Bar> for TapeChartBar {
     fn from(bar: Bar) -> Self {
         Self {
             reservation_id: bar.reservation.to_string(),
-            stay_id: bar.stay.to_string(),
+            stay_id: StayId { reservation: bar.reservation, number: bar.stay }.to_string(),
             status: bar.status.into(),
             guest_name: bar.guest_name,
             room_type_id: bar.room_type.to_string(),
@@ -105,7 +106,7 @@ impl Api {
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let chart = self.0.call(&caller.call(), GetTapeChart { hotel, nights }).await?;
         Ok(Json(TapeChart {
-            rooms: chart.rooms.into_iter().map(Room::from).collect(),
+            numbered_rooms: chart.rooms.into_iter().map(Room::from).collect(),
             bars: chart.bars.into_iter().map(TapeChartBar::from).collect(),
             closures: chart.closures.into_iter().map(Into::into).collect(),
         }))
@@ -128,26 +129,26 @@ impl Api {
         reservation_id: Path<String>,
         /// The stay
         stay_id: Path<String>,
-        new: Json<RoomAssignment>,
+        new: Body<RoomAssignment>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::id_in_path(&stay_id)?;
-        let room = Some(api_types::id_in_body(&new.0.room_id, "/room_id")?);
-        let from = new.0.from.map(api_types::contract_date);
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let room = Some(new.0.room_id);
+        let from = new.0.from;
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&caller.call(), AssignRoom { reservation, expect, stay, room, from }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 
-    /// Unlock the room of a stay
+    /// Release the room of a stay
     ///
     /// Before check-in. The stay gets its room automatically again, and an upgrade ends.
     #[oai(
         path = "/reservations/:reservation_id/stays/:stay_id/room",
         method = "delete",
-        operation_id = "unlockRoom"
+        operation_id = "releaseRoom"
     )]
-    async fn unlock(
+    async fn release(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
@@ -157,7 +158,7 @@ impl Api {
         stay_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::id_in_path(&stay_id)?;
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
         let found = self
             .0

@@ -1,75 +1,62 @@
 //! The reservations of portals. They go through the inbox of `channels`, and the response waits for the result.
 
 use api_types::channel_message::ChannelMessage;
-use api_types::{Money, scope};
+use api_types::{Body, scope};
 use contracts::channels::{
-    self, AwaitBooking, CHANNEL_NIGHTS_MAX, ChannelBooking, ChannelPayment, DeliverBooking, Delivery,
-    IncludedCharge, MessageStatus, TOURIST_TAX_NAME, VirtualCard,
+    self, AwaitBooking, CHANNEL_NIGHTS_MAX, ChannelBooking, ChannelPayment, ChannelStatus, ChannelTouristTax,
+    DeliverBooking, Delivery, IncludedCharge, MessageStatus, TOURIST_TAX_NAME, VirtualCard,
 };
 use contracts::reservations::{GetChannelReservation, Guest, Refusal, Reservation};
-use domain::Date;
+use domain::{Date, Money};
 use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
 use group::{Call, Failure};
+use input::{Code, Faults, Input, Int, List, Text};
 use poem::http::StatusCode;
 use poem::{IntoResponse, Response};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::registry::{MetaResponses, Registry};
-use poem_openapi::{ApiResponse, Enum, Object, OpenApi};
+use poem_openapi::{ApiResponse, Object, OpenApi};
 
-use crate::reservation::operations::line;
 use crate::reservation::response::{ReservationResponse, Warning};
 use crate::{Shared, Tag, expected_version, problem};
 
 pub(crate) struct Api(pub Shared);
 
-/// The status of a reservation at its portal.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "channels::ChannelStatus")]
-enum ChannelStatus {
-    Confirmed,
-    Cancelled,
-    Requested,
-    NoShow,
-}
+/// The greatest integer that every JSON parser reads exactly.
+const EXACT_MAX: i64 = 9_007_199_254_740_991;
 
-/// Who collects the tourist tax of a portal's reservation.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "channels::ChannelTouristTax")]
-enum ChannelTouristTax {
-    AsConfigured,
-    InTotal,
-    AtHotel,
-    RemittedByChannel,
-}
+/// A text as the portal has it. It is cleaned and not refused, because the guest has booked already.
+type Raw<const MAX: usize> = input::Secret<0, MAX>;
 
 /// A reservation as a portal has it.
-#[derive(Object)]
+#[derive(Input)]
+#[input(check = Self::check_dates)]
 struct ChannelReservation {
     /// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
-    #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
-    revision: u64,
+    #[input(Int<0, EXACT_MAX>)]
+    revision: i64,
     /// Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
     status: ChannelStatus,
     /// The guest. No mail is sent.
     guest: ChannelGuest,
     /// The guest's requests. Card numbers are masked, and the first 1,000 characters are kept.
-    #[oai(validator(min_length = 0, max_length = 20000))]
+    #[input(Option<Raw<20_000>>)]
     requests: Option<String>,
     /// One for each room. A cancellation may have none.
-    #[oai(validator(max_items = 50))]
+    #[input(List<ChannelStay, 0, 50>)]
     stays: Vec<ChannelStay>,
     /// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
-    #[oai(default)]
+    #[input(default)]
     paid_at_channel: bool,
     /// The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
     collected: Option<Money>,
     /// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`. Never send its number.
-    #[oai(default)]
+    #[input(default)]
     virtual_card: bool,
     /// The amount on that card, if it is not the total.
     virtual_card_total: Option<Money>,
     /// The first day on which that card can be charged. By default, the day of arrival.
-    virtual_card_from: Option<edge::Date>,
+    virtual_card_from: Option<Date>,
     /// The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
     paid: Option<Money>,
     /// The tourist tax within the totals. It replaces the hotel's own.
@@ -85,84 +72,84 @@ struct ChannelReservation {
 }
 
 /// The guest of a portal's reservation. A value that is empty or invalid is left out.
-#[derive(Object)]
+#[derive(Input)]
 struct ChannelGuest {
     /// The full name.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     name: Option<String>,
     /// The email address.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     email: Option<String>,
     /// The phone number.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     phone: Option<String>,
     /// Ignored, because the portal writes to the guest.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     language: Option<String>,
     /// The country of residence (ISO 3166-1 alpha-2, in any case), for statistics.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     country: Option<String>,
 }
 
 /// One room of a portal's reservation.
-#[derive(Object)]
+#[derive(Input)]
 struct ChannelStay {
     /// The room type. If the hotel has none with this id, staff maps it.
-    #[oai(validator(max_length = 100))]
+    #[input(Raw<100>)]
     room_type_id: String,
     /// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room type.
-    #[oai(validator(max_length = 100))]
+    #[input(Option<Raw<100>>)]
     rate_plan_id: Option<String>,
     /// The date of the first night.
-    check_in: edge::Date,
+    check_in: Date,
     /// The day after the last night, at most 360 nights after the first arrival.
-    check_out: edge::Date,
+    check_out: Date,
     /// The number of adults.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000")))]
+    #[input(Int<0, 1000>)]
     adults: u32,
     /// The age of each child.
-    #[oai(validator(max_items = 100))]
-    children: Option<Vec<u8>>,
+    #[input(List<Int<0, 255>, 0, 100>, sparse)]
+    children: Vec<u8>,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     total: Money,
     /// The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by default equally.
-    #[oai(validator(max_items = 360, minimum(value = "0"), maximum(value = "9007199254740991")))]
-    nights: Option<Vec<i64>>,
+    #[input(List<input::Money<0, EXACT_MAX>, 0, 360>, sparse)]
+    night_amounts: Vec<i64>,
     /// Who sleeps there, if that is not the guest who has booked.
-    #[oai(validator(max_length = 1000))]
+    #[input(Option<Raw<1000>>)]
     guest_name: Option<String>,
 }
 
 impl ChannelReservation {
-    fn into_contract(self, channel: String, id: String) -> Result<ChannelBooking, ApiError> {
-        let start =
-            self.stays.iter().map(|stay| api_types::contract_date(stay.check_in)).min().unwrap_or(Date(0));
-        let stays = self.stays.into_iter().enumerate().map(|(nth, stay)| stay.into_contract(nth, start));
+    fn check_dates(&self, faults: &mut Faults) {
+        let Some(start) = self.stays.iter().map(|stay| stay.check_in).min() else { return };
+        for (nth, stay) in self.stays.iter().enumerate() {
+            let path = format!("stays/{nth}/check_out");
+            faults.require(&path, stay.check_in < stay.check_out, Code::new("ends-before-start"));
+            let too_long = Code::new("invalid-too-many-nights").with("max", CHANNEL_NIGHTS_MAX);
+            faults.require(&path, stay.check_out <= start.plus_days(CHANNEL_NIGHTS_MAX), too_long);
+        }
+    }
+
+    fn into_contract(self, channel: String, id: String) -> ChannelBooking {
         let ChannelGuest { name, email, phone, country, .. } = self.guest;
         let collects_all = self.paid_at_channel && self.collected.is_none();
-        let read = |money: Option<Money>, at: &str| money.map(|money| money.into_contract(at)).transpose();
         let tax = |amount| IncludedCharge { is_tourist_tax: true, name: TOURIST_TAX_NAME.to_owned(), amount };
         let booking = ChannelBooking {
             channel,
             id,
-            revision: self.revision,
-            status: self.status.into(),
+            revision: self.revision.unsigned_abs(),
+            status: self.status,
             guest: Guest { name: name.unwrap_or_default(), email, phone },
             country,
             requests: self.requests,
-            stays: stays.collect::<Result<_, _>>()?,
-            cancellation_fee: read(self.cancellation_fee, "/cancellation_fee")?,
-            commission: read(self.commission, "/commission")?,
-            collected: read(self.collected, "/collected")?,
-            paid: read(self.paid, "/paid")?,
-            included: read(self.included_tourist_tax, "/included_tourist_tax")?
-                .map(tax)
-                .into_iter()
-                .collect(),
-            card: VirtualCard {
-                amount: read(self.virtual_card_total, "/virtual_card_total")?,
-                chargeable_from: self.virtual_card_from.map(api_types::contract_date),
-            },
+            stays: self.stays.into_iter().map(ChannelStay::into_contract).collect(),
+            cancellation_fee: self.cancellation_fee,
+            commission: self.commission,
+            collected: self.collected,
+            paid: self.paid,
+            included: self.included_tourist_tax.map(tax).into_iter().collect(),
+            card: VirtualCard { amount: self.virtual_card_total, chargeable_from: self.virtual_card_from },
             doubts: Vec::new(),
             is_history: false,
             payment: match (self.virtual_card, collects_all) {
@@ -170,33 +157,27 @@ impl ChannelReservation {
                 (false, true) => ChannelPayment::AtChannel,
                 (false, false) => ChannelPayment::AtHotel,
             },
-            tourist_tax: self.tourist_tax.map(Into::into).unwrap_or_default(),
+            tourist_tax: self.tourist_tax.unwrap_or_default(),
         };
-        Ok(booking.cleaned())
+        booking.cleaned()
     }
 }
 
 impl ChannelStay {
-    /// `start` is the first arrival.
-    fn into_contract(self, nth: usize, start: Date) -> Result<channels::ChannelStay, ApiError> {
-        let [check_in, check_out] = [self.check_in, self.check_out].map(api_types::contract_date);
-        if check_out <= check_in || check_out > start.plus_days(CHANNEL_NIGHTS_MAX) {
-            let why = "must be after check_in, and at most 360 nights after the first arrival";
-            return Err(ApiError::invalid(format!("/stays/{nth}/check_out"), why));
-        }
-        Ok(channels::ChannelStay {
+    fn into_contract(self) -> channels::ChannelStay {
+        channels::ChannelStay {
             key: None,
             room_type: self.room_type_id.parse().ok(),
             room: self.room_type_id,
             rate_plan: self.rate_plan_id.and_then(|id| id.parse().ok()),
-            check_in,
-            check_out,
+            check_in: self.check_in,
+            check_out: self.check_out,
             adults: self.adults,
-            children: self.children.unwrap_or_default(),
-            total: self.total.into_contract(&format!("/stays/{nth}/total"))?,
-            nights: self.nights.unwrap_or_default(),
+            children: self.children,
+            total: self.total,
+            nights: self.night_amounts,
             guest_name: self.guest_name,
-        })
+        }
     }
 }
 
@@ -284,13 +265,13 @@ impl Api {
         /// The id of the reservation at the portal
         #[oai(validator(min_length = 1, max_length = 100))]
         external_id: Path<String>,
-        delivered: Json<ChannelReservation>,
+        delivered: Body<ChannelReservation>,
     ) -> Result<Delivered, ApiError> {
         let named = named(&hotel_id, channel.0, external_id.0)?;
         let call = caller.call();
         let client = &self.0.client;
         let GetChannelReservation { hotel, channel, id } = named.clone();
-        let booking = delivered.0.into_contract(channel.clone(), id.clone())?;
+        let booking = delivered.0.into_contract(channel.clone(), id.clone());
         let expect = expected_version(if_match.0.as_ref())?;
         if expect.is_some() && self.find(&call, named.clone()).await?.map(|found| found.version) != expect {
             return Err(problem(Refusal::Changed).into());
@@ -372,12 +353,12 @@ impl Api {
 }
 
 fn named(hotel: &str, channel: String, id: String) -> Result<GetChannelReservation, ApiError> {
-    let filled = |text: String, at: &str| line(Some(text), at).map(Option::unwrap_or_default);
-    Ok(GetChannelReservation {
-        hotel: api_types::id_in_path(hotel)?,
-        channel: filled(channel, "/channel")?,
-        id: filled(id, "/external_id")?,
-    })
+    let hotel = api_types::id_in_path(hotel)?;
+    let mut faults = Faults::default();
+    let mut read = |name, text: String| faults.at(name, |faults| Text::<1, 100>::read(&text.into(), faults));
+    let named =
+        GetChannelReservation { hotel, channel: read("channel", channel), id: read("external_id", id) };
+    faults.or(named).map_err(api_types::invalid)
 }
 
 fn inbox_error(failure: Failure<channels::Refusal>) -> ApiError {

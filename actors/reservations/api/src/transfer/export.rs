@@ -1,6 +1,6 @@
 //! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
 
-use api_types::scope;
+use api_types::{Creation, Schema, read_body, scope};
 use contracts::reservations::{
     BeginExport, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords, ListBy,
     ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms, TransferredRecord,
@@ -8,9 +8,10 @@ use contracts::reservations::{
 };
 use contracts::search::ReviewStatus;
 use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn, Unread};
+use input::{Input, List, Text};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::ToJSON;
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 
 use super::archive;
 use super::record::ReservationRecord;
@@ -25,8 +26,7 @@ pub const IMPORT_BYTES_MAX: usize = 16 << 20;
 pub(crate) struct Api(pub Shared);
 
 /// The kind of a record in an export. A `reservation` can be an open option.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[derive(Debug, Clone, Copy, Input)]
 enum OriginalRecordKind {
     Books,
     Company,
@@ -39,20 +39,20 @@ enum OriginalRecordKind {
 }
 
 /// A record of a hotel, in the form that an import takes over.
-#[derive(Object)]
+#[derive(Input)]
 struct OriginalRecord {
     /// Its kind.
     kind: OriginalRecordKind,
     /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
-    #[oai(validator(max_length = 16000000))]
+    #[input(Text<0, 16_000_000>)]
     original: String,
 }
 
 /// Records of an export.
-#[derive(Object)]
+#[derive(Input)]
 struct OriginalRecords {
     /// In the order of the export. They are imported all or none.
-    #[oai(validator(min_items = 1, max_items = 100))]
+    #[input(List<OriginalRecord, 1, 100>)]
     items: Vec<OriginalRecord>,
 }
 
@@ -66,21 +66,21 @@ struct OriginalRecordsResult {
 }
 
 /// An invoice or a credit note in an export.
-#[derive(Object)]
+#[derive(Input)]
 struct InvoiceRecord {
     /// Its number.
-    #[oai(validator(max_length = 100))]
+    #[input(Text<0, 100>)]
     number: String,
     /// Opaque: pass it on unchanged. Its content is no part of the API, and can change with any release.
-    #[oai(validator(max_length = 16000000))]
+    #[input(Text<0, 16_000_000>)]
     original: String,
 }
 
 /// Invoices and credit notes of an export.
-#[derive(Object)]
+#[derive(Input)]
 struct InvoiceRecords {
     /// The oldest first. They are imported all or none.
-    #[oai(validator(min_items = 1, max_items = 100))]
+    #[input(List<InvoiceRecord, 1, 100>)]
     items: Vec<InvoiceRecord>,
 }
 
@@ -116,8 +116,7 @@ impl Api {
         let last = last.iter().find(|status| !status.invoice.content.is_test);
         let next = last.and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
         hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
-        let line =
-            api_types::Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
+        let line = Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
         Ok(JsonLines { name: "hotel.jsonl".to_owned(), bytes: line.into_bytes() })
     }
 
@@ -187,7 +186,7 @@ impl Api {
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<Json<Page<OriginalRecord>>, ApiError> {
+    ) -> Result<Json<Page<Schema<OriginalRecord>>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         let call = caller.call();
@@ -216,7 +215,7 @@ impl Api {
                 TransferredRecord::CashEntry(_) => OriginalRecordKind::CashEntry,
                 TransferredRecord::Sale(_) => OriginalRecordKind::Sale,
             };
-            items.push(OriginalRecord { kind, original: archive::encode(&original) });
+            items.push(Schema::from(OriginalRecord { kind, original: archive::encode(&original) }));
         }
         Ok(Json(Page::new(items, page.next.map(|next| cursors.encode(&list, &next)))))
     }
@@ -234,13 +233,13 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        records: Unread<OriginalRecords>,
+        records: Unread<Creation<OriginalRecords>>,
     ) -> Result<Json<OriginalRecordsResult>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let originals =
-            archive::decode_all(records.read().await?.items.into_iter().map(|item| item.original))?;
+            archive::decode_all(read_body(records).await?.items.into_iter().map(|item| item.original))?;
         let imported = self.0.call(&caller.call(), ImportRecords { hotel, originals }).await?;
         Ok(Json(OriginalRecordsResult { created: imported.created, unchanged: imported.unchanged }))
     }
@@ -257,7 +256,7 @@ impl Api {
         hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
+    ) -> Result<Json<Page<Schema<InvoiceRecord>>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         if cursor.0.is_none() {
@@ -283,7 +282,7 @@ impl Api {
             for original in self.0.call(&caller.call(), ListInvoiceOriginals { hotel, first, last }).await? {
                 first = original.invoice.content.sequence + 1;
                 let number = original.invoice.content.number.clone();
-                items.push(InvoiceRecord { number, original: archive::encode(&original) });
+                items.push(Schema::from(InvoiceRecord { number, original: archive::encode(&original) }));
             }
         }
         items.reverse();
@@ -300,13 +299,13 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        records: Unread<InvoiceRecords>,
+        records: Unread<Creation<InvoiceRecords>>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let originals =
-            archive::decode_all(records.read().await?.items.into_iter().map(|item| item.original))?;
+            archive::decode_all(read_body(records).await?.items.into_iter().map(|item| item.original))?;
         self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
         Ok(NoContent)
     }

@@ -2,72 +2,69 @@
 
 use std::collections::BTreeMap;
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::reservations::Refusal;
 use edge::{ApiError, Json, SignedIn};
+use input::{Code, Faults, Input, Secret, Shape, Value};
 use language::Locale;
 use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 use spreadsheets::file::Table;
-use spreadsheets::import::{self, Choices, Layout, Mode, Summary};
-use spreadsheets::{LineError, Question, Upload};
+use spreadsheets::import::{self, Choices, Layout, Mode, RepeatedRows, Summary};
+use spreadsheets::{DateOrder, DecimalMark, LineError, Question, Upload};
 
 use crate::{Shared, Tag, problem};
 
 pub(crate) struct Api(pub Shared);
 
 /// A file of reservations, with the answers to the questions that it leaves open.
-#[derive(Object)]
+#[derive(Input)]
+#[input(check = Self::check_file)]
 struct ReservationImport {
     /// The file as text: headings and at most 2,000 rows, separated by commas, semicolons, tabs or bars.
-    #[oai(validator(min_length = 1, max_length = 1000000))]
+    #[input(Option<Secret<1, 1_000_000>>)]
     csv: Option<String>,
     /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
-    #[oai(validator(min_length = 1, max_length = 1000000))]
+    #[input(Option<Secret<1, 1_000_000>>)]
     file: Option<String>,
     /// The heading of each column that is not recognised, such as `{"check_in": "Day"}`. An empty one leaves the column out.
-    #[oai(validator(max_length = 200))]
+    #[input(Option<Meanings>)]
     columns: Option<BTreeMap<String, String>>,
     /// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out the rows of a status
     /// or a room type, and any other value itself.
-    #[oai(validator(max_length = 200))]
+    #[input(Option<Meanings>)]
     values: Option<BTreeMap<String, String>>,
     /// The value of a column's empty or missing cells, such as `{"status": "confirmed"}`.
-    #[oai(validator(max_length = 200))]
+    #[input(Option<Meanings>)]
     defaults: Option<BTreeMap<String, String>>,
     /// The order in a date such as `01/02/2027`.
     date_order: Option<DateOrder>,
     /// The sign before the decimals, which decides the meaning of `1,200`.
     decimal_mark: Option<DecimalMark>,
-    /// The meaning of rows with the same number, dates and room type.
+    /// The meaning of rows with the same number, dates and room type. `rooms`: each is a room. The others make one stay of them:
+    /// `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
     repeated_rows: Option<RepeatedRows>,
 }
 
-/// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
-/// and payments, `payments` adds only their payments, and `copies` adds nothing.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "import::RepeatedRows")]
-enum RepeatedRows {
-    Rooms,
-    Instalments,
-    Payments,
-    Copies,
-}
+/// Texts by their keys.
+struct Meanings;
 
-/// The order of day, month and year.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
-enum DateOrder {
-    Dmy,
-    Mdy,
-}
-
-/// The sign before the decimals of an amount.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "spreadsheets::DecimalMark")]
-enum DecimalMark {
-    Point,
-    Comma,
+impl Input<BTreeMap<String, String>> for Meanings {
+    fn shape() -> Shape {
+        Shape::Map(Box::new(Secret::<0, 200>::shape()))
+    }
+    fn read(value: &Value, faults: &mut Faults) -> BTreeMap<String, String> {
+        faults.require("", value.is_object(), Code::new("not-an-object"));
+        // The keys are values of the file, which a fault must not repeat.
+        let entries = value.as_object().into_iter().flatten();
+        entries.map(|(key, text)| (key.clone(), Secret::<0, 200>::read(text, faults))).collect()
+    }
+    fn write(meanings: &BTreeMap<String, String>) -> Value {
+        meanings.clone().into_iter().collect()
+    }
+    fn blank() -> BTreeMap<String, String> {
+        BTreeMap::new()
+    }
 }
 
 /// The result of an import.
@@ -97,7 +94,7 @@ struct ReservationImportGuess {
     /// The assumption, as a sentence.
     detail: String,
     /// The lines of the file that it is about; empty for all.
-    lines: Vec<u64>,
+    line_numbers: Vec<u64>,
 }
 
 /// A reason why a file cannot be imported.
@@ -127,6 +124,10 @@ impl From<LineError> for ReservationImportError {
 }
 
 impl ReservationImport {
+    fn check_file(&self, faults: &mut Faults) {
+        faults.require_one_of(&[("csv", self.csv.is_some()), ("file", self.file.is_some())]);
+    }
+
     /// The size of the file, without Base64.
     fn bytes(&self) -> usize {
         self.csv.as_ref().map_or(0, String::len) + self.file.as_ref().map_or(0, |file| file.len() / 4 * 3)
@@ -136,26 +137,22 @@ impl ReservationImport {
     async fn read(self, upload: &mut Upload) -> Result<(Layout, Option<String>), LineError> {
         let wrong =
             |detail: &str| LineError { line: 1, column: "", detail: detail.to_owned(), question: None };
-        let table = match (self.csv, self.file) {
-            (Some(text), None) => Table { text, guess: None },
-            (None, Some(file)) => {
+        let table = match self.file {
+            None => Table { text: self.csv.unwrap_or_default(), guess: None },
+            Some(file) => {
                 let bytes = data_encoding::BASE64_MIME
                     .decode(file.as_bytes())
                     .map_err(|_| wrong("`file` is not in Base64"))?;
                 spreadsheets::file::read_upload(bytes, upload).await?
             }
-            _ => return Err(wrong("send either `csv` or `file`")),
         };
         let choices = Choices {
             columns: self.columns.unwrap_or_default(),
             values: self.values.unwrap_or_default(),
             defaults: self.defaults.unwrap_or_default(),
-            date_order: self.date_order.map(|order| match order {
-                DateOrder::Dmy => spreadsheets::DateOrder::DayFirst,
-                DateOrder::Mdy => spreadsheets::DateOrder::MonthFirst,
-            }),
-            decimal_mark: self.decimal_mark.map(Into::into),
-            repeated_rows: self.repeated_rows.map(Into::into),
+            date_order: self.date_order,
+            decimal_mark: self.decimal_mark,
+            repeated_rows: self.repeated_rows,
         };
         Ok((import::layout(table.text, choices, upload).await?, table.guess))
     }
@@ -186,7 +183,7 @@ impl Api {
         /// If true, nothing changes: the response is the result that the import would have
         #[oai(default)]
         dry_run: Parameter<bool>,
-        file: Json<ReservationImport>,
+        file: Body<ReservationImport>,
     ) -> Result<Json<ReservationImportResult>, ApiError> {
         let call = caller.call();
         let locale = Locale::DEFAULT;
@@ -212,7 +209,8 @@ impl Api {
             Err(error) => (Vec::new(), Summary { errors: vec![error], ..Summary::default() }),
         };
         let guesses = guesses.into_iter().map(|detail| (detail, Vec::new())).chain(summary.notes);
-        let sentence = |(detail, lines): (String, Vec<u64>)| ReservationImportGuess { detail, lines };
+        let sentence =
+            |(detail, line_numbers): (String, Vec<u64>)| ReservationImportGuess { detail, line_numbers };
         let result = ReservationImportResult {
             imported: !dry_run.0 && summary.errors.is_empty(),
             created: summary.created,

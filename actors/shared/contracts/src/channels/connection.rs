@@ -206,28 +206,46 @@ pub struct RemotePrice {
     pub offer: Option<String>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The id of a listing, a room or a rate at a channel manager.
+type RemoteId = input::Text<1, 64>;
+
+/// The room types and rate plans that a listing at the channel manager sells.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelMapping")]
 pub struct Mapping {
-    /// [`RemoteProperty::id`].
+    /// One of the connection's `listings`.
+    #[input(RemoteId, name = "external_id")]
     pub property: String,
-    /// Each room at most once. Rooms with the same room type share its availability, and the first ones are offered first.
+    /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
+    #[input(input::List<RoomMapping, 0, 100>, name = "room_mappings")]
     pub rooms: Vec<RoomMapping>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The room type of a room at the channel manager.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelRoomMapping")]
 pub struct RoomMapping {
-    /// [`RemoteRoom::id`].
+    /// The room at the channel manager.
+    #[input(RemoteId, name = "external_id")]
     pub room: String,
+    /// The room type.
+    #[input(name = "room_type_id")]
     pub room_type: RoomTypeId,
-    /// Each price at most once. The room's other prices are removed from its calendar.
+    /// Each rate at most once. The room's other rates are closed.
+    #[input(input::List<RateMapping, 0, 100>)]
     pub rates: Vec<RateMapping>,
 }
 
-/// The occupancy is that of the [`RemotePrice`], so a rate plan with prices by occupancy is mapped to several.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan with prices by
+/// occupancy is mapped to several.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelRateMapping")]
 pub struct RateMapping {
-    /// [`RemotePrice::id`].
+    /// The rate at the channel manager.
+    #[input(RemoteId, name = "external_id")]
     pub price: String,
+    /// A rate plan of the room type.
+    #[input(name = "rate_plan_id")]
     pub rate_plan: RatePlanId,
 }
 

@@ -41,7 +41,7 @@ impl Nights {
 /// one event of each kind per room type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
-    reply = (),
+    reply = CalendarOutcome,
     route = Route::Slot(self.hotel.slot()),
     access = crate::any_of!(RATES_WRITE),
 )]
@@ -49,12 +49,45 @@ pub struct SetCalendar {
     pub hotel: HotelId,
     /// Where they overlap, the later one applies.
     pub edits: Vec<CalendarEdit>,
+    /// The [version](GetCalendarVersion) that the calendars must have.
+    pub expect: Option<u32>,
+    /// Whether a price of 0 is meant. Otherwise it is refused.
+    pub allows_zero_price: bool,
+    /// If set, the edits are only checked and counted.
+    pub is_dry_run: bool,
+}
+
+/// The result of a [`SetCalendar`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CalendarOutcome {
+    /// The [version](GetCalendarVersion) afterwards.
+    pub version: u32,
+    /// The number of dates on which any value changes.
+    pub nights: u32,
+    /// The number of room types of which any value changes.
+    pub room_types: u32,
+}
+
+/// Reads a number that grows whenever a hotel's prices, inventory or restrictions are set: in its calendars, or in the hotel itself.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = u32,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(RATES_READ),
+)]
+pub struct GetCalendarVersion {
+    pub hotel: HotelId,
 }
 
 impl SetCalendar {
+    /// Unconditional edits without a price of 0.
+    pub const fn new(hotel: HotelId, edits: Vec<CalendarEdit>) -> Self {
+        Self { hotel, edits, expect: None, allows_zero_price: false, is_dry_run: false }
+    }
+
     /// One change of consecutive nights.
     pub fn one(hotel: HotelId, room_type: RoomTypeId, nights: Nights, change: CalendarChange) -> Self {
-        Self { hotel, edits: vec![CalendarEdit { room_type, nights, weekdays: Days::ALL.weekdays, change }] }
+        Self::new(hotel, vec![CalendarEdit { room_type, nights, weekdays: Days::ALL.weekdays, change }])
     }
 }
 

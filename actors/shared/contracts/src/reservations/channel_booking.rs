@@ -73,8 +73,8 @@ impl ChannelBooking {
     }
 }
 
-/// The status of a [`ChannelBooking`].
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The status of a reservation at its portal.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub enum ChannelStatus {
     /// A request, or a place on a waiting list. It holds its rooms, and is no sale.
     Requested,
@@ -168,8 +168,8 @@ pub enum ChannelPayment {
     VirtualCard,
 }
 
-/// Who collects the tourist tax.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// Who collects the tourist tax of a portal's reservation.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub enum ChannelTouristTax {
     /// The totals include the same taxes as the hotel's own prices.
     #[default]
@@ -264,15 +264,21 @@ pub struct Acceptance {
     pub basis: u32,
 }
 
-/// The amounts of a whole [`ChannelBooking`].
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The amounts of a portal's booking.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub struct ChannelAmounts {
+    /// The price of all its rooms.
     pub total: Option<Money>,
-    /// Within the total.
+    /// The tourist tax within that price.
+    #[input(name = "included_tourist_tax")]
     pub tourist_tax: Option<Money>,
+    /// The amount that the portal collects.
     pub collected: Option<Money>,
+    /// The amount that was paid to the hotel at the channel manager.
     pub paid: Option<Money>,
+    /// The fee of a cancellation or a no-show.
     pub cancellation_fee: Option<Money>,
+    /// The portal's commission.
     pub commission: Option<Money>,
 }
 

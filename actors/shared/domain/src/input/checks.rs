@@ -70,10 +70,14 @@ pub(crate) fn price_rules(rules: &mut PriceRules, faults: &mut Faults) {
     }
     for (index, price) in rules.seasonal_amounts.iter().enumerate() {
         let is_clear = price.season.is_none() || price.nights == Days::ALL;
-        faults.require(&format!("seasonal_amounts/{index}/season"), is_clear, Code::new("season-with-dates"));
+        faults.require(
+            &format!("seasonal_amounts/{index}/season_name"),
+            is_clear,
+            Code::new("season-with-dates"),
+        );
     }
     let seasons = rules.seasonal_amounts.iter().map(|price| price.season.as_ref());
-    faults.require_unique("seasonal_amounts", "season", seasons);
+    faults.require_unique("seasonal_amounts", "season_name", seasons);
     faults.require_unique("stay_discounts", "min_stay", rules.stay_discounts.iter().map(|one| Some(one.0)));
     rules.stay_discounts.sort_by_key(|(nights, _)| *nights);
     let is_window = rules.advance_days_max.is_none_or(|most| most >= rules.advance_days_min);

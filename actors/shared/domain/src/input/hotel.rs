@@ -83,6 +83,9 @@ impl HotelInput {
                 if faults.is_empty() {
                     rate_plan::refuse_negative_prices(&room_type, faults);
                 }
+                if faults.is_empty() {
+                    rate_plan::refuse_zero_prices(&room_type, &rate_plans, faults);
+                }
             });
             room_types.push(room_type);
         }

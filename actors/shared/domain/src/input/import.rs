@@ -73,8 +73,8 @@ impl ImportLine {
 fn report_unknown_names(input: &HotelInput, json: &Value, faults: &mut Faults) {
     let lists = [
         ("/cancellation_policy", "cancellation_policies"),
-        ("/payment_terms", "payment_terms"),
-        ("/season", "seasons"),
+        ("/payment_terms_name", "payment_terms"),
+        ("/season_name", "seasons"),
     ];
     let all = input.clone().resolve(None, faults.clone()).err().unwrap_or_default();
     for fault in all.iter().filter(|fault| fault.code.name == "unknown-name") {
@@ -94,7 +94,7 @@ fn keep_rules(new: &mut RatePlanInput, mut old: RatePlanInput, json: &Value) {
     if has(["min_advance_days", "max_advance_days"]) {
         (rules.advance_days_min, rules.advance_days_max) = (0, None);
     }
-    if has(["payment", "payment_terms"]) {
+    if has(["payment", "payment_terms_name"]) {
         (old.payment, old.plan.payment_terms) = (None, None);
     }
     keep(new, &old, json);

@@ -95,8 +95,8 @@ impl From<(u8, Percent)> for StayDiscount {
 #[derive(Debug, Clone, PartialEq, Input)]
 #[input(name = "Derivation", check = Self::check_change)]
 pub struct DerivationRule {
-    /// The reference or the name of a rate plan of the same room type. It may be off sale.
-    #[input(Reference)]
+    /// The name of a rate plan of the same room type, or its reference. It may be off sale.
+    #[input(Reference, name = "rate_plan_name")]
     pub(super) rate_plan: String,
     /// The stored base, which stays when it is renamed.
     #[input(skip)]

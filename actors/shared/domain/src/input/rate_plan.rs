@@ -29,9 +29,12 @@ pub struct RatePlanInput {
     /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
     #[input(Option<Via<CancellationRule>>, shown)]
     pub cancellation: Option<Cancellation>,
-    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
+    /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
     #[input(Option<Via<PaymentRule>>, kept, shown)]
     pub payment: Option<PaymentTerms>,
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    #[input(sparse)]
+    pub allow_zero_price: bool,
 }
 
 impl RatePlanInput {
@@ -48,6 +51,7 @@ impl RatePlanInput {
             derived_from: derivation.and_then(rule),
             cancellation: plan.cancellation_policy.is_none().then(|| plan.cancellation.clone()),
             payment: plan.payment_terms.is_none().then_some(plan.payment),
+            allow_zero_price: has_zero_price(stored),
             plan,
         }
     }
@@ -75,7 +79,7 @@ impl RatePlanInput {
         let cancellation = hotel.cancellation_policies.iter().find(|one| Some(&one.name) == policy.as_ref());
         let payment = hotel.payment_terms.iter().find(|one| Some(&one.name) == terms.as_ref());
         require_known("cancellation_policy", &policy, cancellation.is_some());
-        require_known("payment_terms", &terms, payment.is_some());
+        require_known("payment_terms_name", &terms, payment.is_some());
         (plan.cancellation_policy, plan.payment_terms) = (cancellation.and(policy), payment.and(terms));
 
         let mut prices = Vec::new();
@@ -83,7 +87,7 @@ impl RatePlanInput {
         for (index, price) in plan.rules.seasonal_amounts.iter().enumerate() {
             let periods = hotel.seasons.iter().filter(|season| Some(&season.name) == price.season.as_ref());
             require_known(
-                &format!("seasonal_amounts/{index}/season"),
+                &format!("seasonal_amounts/{index}/season_name"),
                 &price.season,
                 periods.clone().count() > 0,
             );
@@ -109,6 +113,21 @@ impl RatePlanInput {
     }
 }
 
+fn has_zero_price(plan: &RatePlan) -> bool {
+    plan.amount == 0
+        || plan.rules.adult_amounts.iter().any(|(_, amount)| *amount == 0)
+        || plan.rules.seasonal_amounts.iter().any(|price| price.amount == 0)
+}
+
+/// Refuses rate plans on sale with a price of 0 that is not meant. `inputs` are in the same order.
+pub(super) fn refuse_zero_prices(room_type: &RoomType, inputs: &[RatePlanInput], faults: &mut Faults) {
+    for (index, (plan, input)) in room_type.rate_plans.iter().zip(inputs).enumerate() {
+        let is_valid = input.allow_zero_price || !(room_type.active && plan.active && has_zero_price(plan));
+        let path = format!("rate_plans/{index}/allow_zero_price");
+        faults.require(&path, is_valid, Code::new("invalid-zero-price"));
+    }
+}
+
 fn choose<T: Clone + PartialEq>(terms: &mut T, named: Option<&T>, spelled_out: &Option<T>) -> bool {
     named.or(spelled_out.as_ref()).inspect(|chosen| terms.clone_from(chosen));
     spelled_out.as_ref().is_none_or(|own| own == terms)
@@ -116,7 +135,7 @@ fn choose<T: Clone + PartialEq>(terms: &mut T, named: Option<&T>, spelled_out: &
 
 /// Links the derived rate plans of a room type to their bases, and gives them the `amount` that follows. `inputs` are in the same order.
 pub(super) fn derive(room_type: &mut RoomType, inputs: &[RatePlanInput], faults: &mut Faults) {
-    let at = |index: usize| format!("rate_plans/{index}/derived_from/rate_plan");
+    let at = |index: usize| format!("rate_plans/{index}/derived_from/rate_plan_name");
     for (index, input) in inputs.iter().enumerate() {
         let Some(rule) = &input.derived_from else { continue };
         let plans = || room_type.rate_plans.iter();

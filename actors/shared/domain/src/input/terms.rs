@@ -33,12 +33,12 @@ struct Step {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Input)]
 #[input(check = Self::check_one)]
 struct Fee {
-    /// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    /// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
     #[input(Option<Int<0, 100>>)]
-    penalty_percent: Option<u8>,
+    fee_percent: Option<u8>,
     /// The fee as the price of so many first nights.
     #[input(Option<Int<0, 60>>)]
-    penalty_nights: Option<u8>,
+    fee_nights: Option<u8>,
 }
 
 /// The payment terms of a rate plan.
@@ -47,8 +47,8 @@ struct Fee {
 pub struct PaymentRule {
     /// The payment that is due when booking.
     due: PaymentDue,
-    /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
-    #[input(Option<Int<1, 100>>)]
+    /// The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    #[input(Option<WholePercent>)]
     percent: Option<u8>,
     /// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
     /// of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
@@ -56,23 +56,43 @@ pub struct PaymentRule {
     charge_days_before: Option<u16>,
 }
 
+/// From 1 to 100. Like every `percent` it is a number, but it has no decimals.
+struct WholePercent;
+
+impl Input<u8> for WholePercent {
+    fn shape() -> input::Shape {
+        input::Decimal::<1, 100>::shape()
+    }
+    fn read(value: &input::Value, faults: &mut Faults) -> u8 {
+        let percent = input::Decimal::<1, 100>::read(value, faults);
+        faults.require("", percent.fract() == 0.0, Code::new("not-a-whole-number"));
+        percent as u8
+    }
+    fn write(percent: &u8) -> input::Value {
+        (*percent).into()
+    }
+    fn blank() -> u8 {
+        0
+    }
+}
+
 impl Fee {
     fn check_one(&self, faults: &mut Faults) {
-        let Self { penalty_percent: percent, penalty_nights: nights } = *self;
-        faults.require("penalty_percent", percent.or(nights).is_some(), Code::new("fee-missing"));
-        faults.require("penalty_nights", percent.min(nights) <= Some(0), Code::new("fee-twice"));
+        let Self { fee_percent: percent, fee_nights: nights } = *self;
+        faults.require("fee_percent", percent.or(nights).is_some(), Code::new("fee-missing"));
+        faults.require("fee_nights", percent.min(nights) <= Some(0), Code::new("fee-twice"));
     }
 
     fn of(penalty: Penalty) -> Self {
         match penalty {
-            Penalty::Percent(percent) => Self { penalty_percent: Some(percent), penalty_nights: None },
-            Penalty::Nights(nights) => Self { penalty_percent: None, penalty_nights: Some(nights) },
+            Penalty::Percent(percent) => Self { fee_percent: Some(percent), fee_nights: None },
+            Penalty::Nights(nights) => Self { fee_percent: None, fee_nights: Some(nights) },
         }
     }
 
     fn penalty(self) -> Penalty {
-        let percent = Penalty::Percent(self.penalty_percent.unwrap_or_default());
-        self.penalty_nights.filter(|nights| *nights > 0).map_or(percent, Penalty::Nights)
+        let percent = Penalty::Percent(self.fee_percent.unwrap_or_default());
+        self.fee_nights.filter(|nights| *nights > 0).map_or(percent, Penalty::Nights)
     }
 
     /// Whether it is higher than another for some stay. Percent and nights compare differently for each length of stay.
@@ -93,7 +113,7 @@ impl CancellationRule {
             let previous = earlier.last().map(|step| step.hours_before).or(self.free_until_hours);
             let is_later = previous.is_none_or(|previous| step.hours_before < previous);
             faults.require(&format!("steps/{index}/hours_before"), is_later, Code::new("step-not-later"));
-            let member = if step.fee.penalty_nights > Some(0) { "penalty_nights" } else { "penalty_percent" };
+            let member = if step.fee.fee_nights > Some(0) { "fee_nights" } else { "fee_percent" };
             let rises =
                 earlier.iter().map(|step| step.fee).chain([self.fee]).all(|fee| step.fee.can_exceed(fee));
             faults.require(&format!("steps/{index}/{member}"), rises, Code::new("step-not-higher"));

@@ -9,7 +9,7 @@ use crate::words::words;
 use crate::{LineError, Question};
 
 /// The meaning of rows with the same number, dates and room type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, input::Input)]
 pub enum RepeatedRows {
     /// Each is a room.
     Rooms,

@@ -112,6 +112,6 @@ async fn form(
             }
         }
     }
-    form.offer("/rooms/rate_plan_id", rates);
+    form.offer("/allotments/rate_plan_id", rates);
     Ok(form)
 }

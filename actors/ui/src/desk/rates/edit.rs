@@ -49,6 +49,8 @@ pub(super) struct RangeChange {
     weekday: Vec<u8>,
     #[input(List<RoomTypeId, 0, 100>, default)]
     also: Vec<RoomTypeId>,
+    #[input(default)]
+    pub allow_zero_price: bool,
     /// The number of the latest change that the page showed.
     #[input(Option<Int<0, { u32::MAX as i64 }>>)]
     pub seen: Option<u32>,

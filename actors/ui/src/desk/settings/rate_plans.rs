@@ -108,9 +108,9 @@ pub(in crate::desk) async fn clear(mut context: PageContext, fields: Fields) -> 
         weekdays: Days::ALL.weekdays,
         change: CalendarChange { prices: vec![(plan, None)], ..CalendarChange::default() },
     });
-    let request = SetCalendar { hotel: desk.hotel.id, edits: edits.collect() };
+    let request = SetCalendar::new(desk.hotel.id, edits.collect());
     let cleared = context.client().call(&desk.call, request).await;
-    let done = cleared.map(|()| text!(context.locale, "desk-overrides-cleared"));
+    let done = cleared.map(|_| text!(context.locale, "desk-overrides-cleared"));
     outcome::redirect(&mut context, done, &desk.href("/hotel/rate-plans"))
 }
 

@@ -14,10 +14,10 @@ use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, Locale, PageError, format, text};
 
 /// The members that all its room types share.
-const SHARED: [&str; 13] = [
+const SHARED: [&str; 14] = [
     "name",
     "cancellation_policy",
-    "payment_terms",
+    "payment_terms_name",
     "meal_plan",
     "meal_amount",
     "child_amounts",
@@ -28,6 +28,7 @@ const SHARED: [&str; 13] = [
     "max_advance_days",
     "excludes_promotions",
     "negotiated",
+    "allow_zero_price",
 ];
 
 #[derive(Clone, Input)]
@@ -185,10 +186,10 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
     let mut form = Form::showing_only(editor.context, value, &[&SHARED[..], &["prices"]].concat());
     let same = |name: &String| Choice::new(name, name);
     form.offer("/cancellation_policy", hotel.cancellation_policies.iter().map(|one| same(&one.name)));
-    form.offer("/payment_terms", hotel.payment_terms.iter().map(|one| same(&one.name)));
+    form.offer("/payment_terms_name", hotel.payment_terms.iter().map(|one| same(&one.name)));
     let bases: BTreeSet<_> = on_sale(input).map(|(_, one)| &one.plan.name).collect();
     form.offer(
-        "/derived_from/rate_plan",
+        "/derived_from/rate_plan_name",
         bases.into_iter().filter(|name| **name != first.plan.name).map(same),
     );
     let fields = &with_present_seasons(editor.fields, hotel);

@@ -15,7 +15,13 @@ const SUBJECTS: [(&str, &[&str]); 8] = [
     ("profile", &["name", "stars", "email", "phone", "language", "description", "amenities", "active"]),
     (
         "front-desk",
-        &["check_in_time", "check_out_time", "day_end_time", "card_incidentals_max", "emergency_list_time"],
+        &[
+            "check_in_time",
+            "check_out_time",
+            "day_end_time",
+            "card_incidentals_max_amount",
+            "emergency_list_time",
+        ],
     ),
     ("register", &["guest_register"]),
     ("seasons", &["seasons"]),
@@ -42,7 +48,7 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     }
     let mut form = Form::showing_only(editor.context, editor.input.hotel.clone(), members);
     if subject == "front-desk" && !editor.context.site.has_bank() {
-        form.hide(&["/card_incidentals_max"]);
+        form.hide(&["/card_incidentals_max_amount"]);
     } else {
         form.hide(&["/payment_methods/id", "/invoicing/disabled"]);
     }
