@@ -63,7 +63,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     export.write("property.json", format!("{property:#}\n").as_bytes())?;
     export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
     let mut rows =
-        Rows::new(File::create(folder.join("reservations.csv"))?, text(&hotel["currency"]).parse()?)?;
+        Rows::new(File::create(folder.join("reservations.csv"))?, text(&property["currency"]).parse()?)?;
     let path = format!("{base}/export/reservations?limit=100");
     let reservations = export.list("reservations.jsonl", &path, |record| Ok(rows.add(&record)?)).await?;
     rows.finish()?;
