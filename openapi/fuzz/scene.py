@@ -29,7 +29,7 @@ OPERATIONS = {
     for method, operation in methods.items()
 }
 # A text that matches none of these is no valid id, and stays as it is.
-IDS = [re.compile(json.loads(pattern)) for pattern in set(re.findall(r'"pattern": ("\^[a-z]{3}_.*")', DOCUMENT_TEXT))]
+IDS = [re.compile(json.loads(pattern)) for pattern in set(re.findall(r'"pattern": ("\^[a-z]{3}_.*?")', DOCUMENT_TEXT))]
 # The check-in date of the examples becomes the 30th day from today.
 SHIFT = date.today() + timedelta(days=30) - date(2027, 6, 1)
 PATIENCE_SECS = 3

@@ -105,7 +105,7 @@ fn node_directory(given: &Path) -> anyhow::Result<PathBuf> {
 /// A new secret for the administrator's client, or a new client if it was revoked.
 async fn recover(server: &ApiClient) -> anyhow::Result<Value> {
     let path = format!("/v1/clients/{}/secret", auth::ADMIN_CLIENT);
-    let request = server.request(Method::POST, &path).json(&json!({"overlap_secs": 0}));
+    let request = server.request(Method::POST, &path).json(&json!({"overlap_seconds": 0}));
     let response = request.send().await;
     let response =
         response.with_context(|| format!("no response from {}: start the server first", server.url()))?;
@@ -127,7 +127,7 @@ async fn recover(server: &ApiClient) -> anyhow::Result<Value> {
     }
     let body = json!({
         "name": "Administrator", "scope": scope::of_administrators().join(" "), "grant_types": ["client_credentials"],
-        "hotels": [ALL_HOTELS],
+        "hotel_ids": [ALL_HOTELS],
     });
     server.post("/v1/clients", &body).await
 }

@@ -33,7 +33,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { folder, hotel, json, target } = arguments;
     let mut server = RetryingClient::sign_in(&target).await?;
     let base = format!("/v1/hotels/{hotel}");
-    let property: Value = server.get(&base).await?;
+    let settings: Value = server.get(&base).await?;
     let audit: Value = server.get(&format!("{base}/night-audit")).await?;
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
     let staff: Value = match server.get(&format!("{base}/staff")).await {
@@ -60,10 +60,10 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let first_records = export.server.get(&records).await.context("exporting the records")?;
     let hotel_line = export.server.download(&format!("{base}/export/hotel.jsonl")).await;
     let hotel_line = hotel_line.context("exporting hotel.jsonl")?;
-    export.write("property.json", format!("{property:#}\n").as_bytes())?;
+    export.write("settings.json", format!("{settings:#}\n").as_bytes())?;
     export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
     let mut rows =
-        Rows::new(File::create(folder.join("reservations.csv"))?, text(&property["currency"]).parse()?)?;
+        Rows::new(File::create(folder.join("reservations.csv"))?, text(&settings["currency"]).parse()?)?;
     let path = format!("{base}/export/reservations?limit=100");
     let reservations = export.list("reservations.jsonl", &path, |record| Ok(rows.add(&record)?)).await?;
     rows.finish()?;

@@ -126,7 +126,7 @@ fn summary(erased: &Value) -> String {
         1 => Some(format!("1 {name}")),
         many => Some(format!("{many} {name}s")),
     };
-    let account = (erased["account"] == true).then(|| "the account".to_owned());
+    let account = (erased["account_closed"] == true).then(|| "the account".to_owned());
     let parts: Vec<_> = account
         .into_iter()
         .chain(["reservation", "payment", "review"].into_iter().filter_map(count))

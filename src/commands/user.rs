@@ -93,7 +93,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         hotels = vec![ALL_HOTELS.to_owned()];
     }
     let server = target.sign_in().await?;
-    let mut body = json!({"email": email, "administrator": administrator, "hotels": hotels});
+    let mut body = json!({"email": email, "administrator": administrator, "hotel_ids": hotels});
     if let Some(role) = role {
         body["role"] = json!(role.as_str());
     }
@@ -103,7 +103,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         return output::print_json(&user);
     }
     let at_hotel = role.map_or("staff", HotelRole::as_str).replace('_', " ");
-    let role = match (administrator, all_hotels, user["hotels"].as_array().map_or(0, Vec::len)) {
+    let role = match (administrator, all_hotels, user["hotel_ids"].as_array().map_or(0, Vec::len)) {
         (true, ..) => "administrator".to_owned(),
         (false, true, _) => "staff of all hotels".to_owned(),
         (false, false, 0) => "guest, without roles".to_owned(),

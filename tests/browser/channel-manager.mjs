@@ -34,7 +34,7 @@ async function connect(page) {
 
 export async function channelManager() {
   const { context, page } = await browser();
-  const plan = (name, amount) => ({ name, amount, cancellation: { penalty_percent: 100 } });
+  const plan = (name, amount) => ({ name, amount, cancellation: { fee_percent: 100 } });
   const hotel = await manager(page, {
     room_types: [
       { name: "Double", sleeps: 2, rooms: 4, rate_plans: [plan("Flexible", 12000), plan("Non-refundable", 10550)] },

@@ -75,7 +75,7 @@ export async function day() {
   };
   await edit("/room-types", { "room_types.0.name": "Double room", "room_types.0.rooms": "4", "room_types.1.name": "Suite", "room_types.1.rooms": "1" });
   const policy = "cancellation_policies.0";
-  await edit("/terms", { [`${policy}.name`]: "Flexible", [`${policy}.cancellation.free_until_hours`]: "1", [`${policy}.cancellation.penalty_percent`]: "100" });
+  await edit("/terms", { [`${policy}.name`]: "Flexible", [`${policy}.cancellation.free_until_hours`]: "1", [`${policy}.cancellation.fee_percent`]: "100" });
   await edit("/rate-plans/new", { "prices.0.amount": "120", "prices.1.amount": "250" });
   await edit("", { active: true });
   assert.equal(await hanna.page.getByText("is off sale").count(), 0);

@@ -30,7 +30,7 @@ export async function desk() {
   await api("POST", "/v1/users/verify-email", { token: link.searchParams.get("token") });
   token = issued.access_token;
   const { items: [hotel] } = await api("GET", `/v1/search/hotels?city=Munich&check_in=${inDays(1)}&check_out=${inDays(2)}&guests=2&limit=1`);
-  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [hotel.id], role: "manager" });
+  await api("PUT", "/v1/users/roles", { email, administrator: false, hotel_ids: [hotel.id], role: "manager" });
 
   // Who works at one hotel lands at its front desk.
   await page.goto(`${SERVER_URL}/sign-in`);

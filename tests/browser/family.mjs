@@ -8,7 +8,7 @@ import { card, confirmed, download, inDays, mailed, mailedCode, who } from "./st
 
 const { PROFILE, SERVER_URL } = process.env;
 
-const plan = (name, amount, due = "now") => ({ name, amount, cancellation: { free_until_hours: 72, penalty_percent: 100 }, payment: { due } });
+const plan = (name, amount, due = "now") => ({ name, amount, cancellation: { free_until_hours: 72, fee_percent: 100 }, payment: { due } });
 const HOTEL = {
   room_types: [
     { name: "Double", sleeps: 2, cots: 1, rooms: 3, rate_plans: [plan("Flexible", 10000), plan("Pay later", 12000, "at_hotel")] },
@@ -27,9 +27,9 @@ async function setTerms(page, hotel) {
   // The hotel spelled its terms out in each rate plan. The first ones are those of the flexible double room.
   await save(page, {
     "payment_terms.0.payment.due": "deposit", "payment_terms.0.payment.charge_days_before": "7",
-    "cancellation_policies.0.cancellation.penalty_percent": "", "cancellation_policies.0.cancellation.penalty_nights": "1",
+    "cancellation_policies.0.cancellation.fee_percent": "", "cancellation_policies.0.cancellation.fee_nights": "1",
     "cancellation_policies.0.cancellation.steps.0.hours_before": "24", "cancellation_policies.0.cancellation.steps.0.hours_before.unit": "hours",
-    "cancellation_policies.0.cancellation.steps.0.penalty_percent": "100",
+    "cancellation_policies.0.cancellation.steps.0.fee_percent": "100",
   });
   await page.locator("#f-payment_terms .wrong").waitFor();
   await save(page, { "payment_terms.0.payment.percent": "30" });

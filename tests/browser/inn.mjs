@@ -68,7 +68,7 @@ export async function inn() {
   });
   const [policy, payment] = ["cancellation_policies.0.cancellation", "payment_terms.0.payment"];
   await step("terms", {
-    [`${policy}.free_until_hours`]: "14", [`${policy}.penalty_percent`]: "50", [`${policy}.steps.0.hours_before`]: "3", [`${policy}.steps.0.penalty_percent`]: "90",
+    [`${policy}.free_until_hours`]: "14", [`${policy}.fee_percent`]: "50", [`${policy}.steps.0.hours_before`]: "3", [`${policy}.steps.0.fee_percent`]: "90",
     [`${payment}.due`]: "deposit",
   });
   await page.locator("#f-payment_terms .wrong").waitFor();

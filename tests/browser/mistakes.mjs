@@ -8,7 +8,7 @@ const { SERVER_URL } = process.env;
 
 export async function mistakes() {
   const { context, page } = await browser();
-  const flexible = { name: "Flexible", amount: 10000, cancellation: { free_until_hours: 24, penalty_percent: 100 } };
+  const flexible = { name: "Flexible", amount: 10000, cancellation: { free_until_hours: 24, fee_percent: 100 } };
   const hotel = await manager(page, { room_types: [{ name: "Double", sleeps: 2, rooms: 4, rate_plans: [flexible] }] });
   const press = async (name, answer) => {
     await act(page, page.getByRole("button", { name, exact: true }));

@@ -10,7 +10,7 @@ const { PROFILE, SERVER_URL } = process.env;
 const HOTEL = {
   address: "1 Rue du Lac", postcode: "74000", vat_id: "FR12345678901",
   articles: [["Mineral water", 350], ["Beer", 450], ["Wine", 800], ["Peanuts", 300], ["Laundry", 1200]].map(([name, amount]) => ({ name, amount })),
-  room_types: [{ name: "Double", sleeps: 2, rooms: 14, rate_plans: [{ name: "Flexible", amount: 12000, cancellation: { free_until_hours: 24, penalty_percent: 50 } }] }],
+  room_types: [{ name: "Double", sleeps: 2, rooms: 14, rate_plans: [{ name: "Flexible", amount: 12000, cancellation: { free_until_hours: 24, fee_percent: 50 } }] }],
 };
 const [BLOCK, COUPLE] = ["Meyer wedding", "Anna and Tom Meyer"];
 const LISTED = ["Eve Early", "Nils Never", "Lena Müller", "Omar Haddad", "Rosa Rossi"];

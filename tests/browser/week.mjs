@@ -8,7 +8,7 @@ import { download, inDays, navigate } from "./steps.mjs";
 
 const { SERVER_URL } = process.env;
 
-const type = (name, rooms, amount) => ({ name, sleeps: 2, rooms, rate_plans: [{ name: "Flexible", amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } }] });
+const type = (name, rooms, amount) => ({ name, sleeps: 2, rooms, rate_plans: [{ name: "Flexible", amount, cancellation: { free_until_hours: 24, fee_percent: 100 } }] });
 const press = (page, name) => act(page, page.getByRole("button", { name }).first());
 
 // Without leaving Today: a minibar item in two clicks, and payment, invoice and check-out in three.

@@ -22,7 +22,7 @@ async fn an_erasure_is_completed_after_a_crash_without_another_request() {
     }
     let request = json!({"email": EMAIL});
     let export = || async { admin.post("/v1/privacy/exports", &request).await.expect(200).json() };
-    let account = format!("/v1/users/{}", text(&export().await["account"]["id"]));
+    let account = format!("/v1/users/{}", text(&export().await["user"]["id"]));
     admin.get(&account).await.expect(200);
 
     // The first step closes the account.

@@ -148,7 +148,7 @@ async fn without_scheduled_backups_the_other_groups_are_archived_and_search_is_r
         (backup["state"] != "creating").then_some(backup)
     })
     .await;
-    assert!(made["state"] == "created" && text(&made["problem"]).contains("events/0, search/0"), "{made}");
+    assert!(made["state"] == "created" && text(&made["error"]).contains("events/0, search/0"), "{made}");
     let status = server.operate(&["cluster", "status"]).status();
     assert!(status.contains("restore --group search/0") && !status.contains("--in-place"), "{status}");
     let restore = ["restore", "--group", "search/0", "--data", server.data.to_str().unwrap(), "--empty"];

@@ -109,13 +109,15 @@ async fn an_address_changes_with_the_password_and_a_link_to_the_new_mailbox() {
     let account = json!({"email": old.email, "password": old.password, "name": "Ada"});
     anyone.post("/v1/users", &account).await.expect(201);
     let me = old.signed_in(&server, "profile").await;
-    let change = |password: &str, new: &str| json!({"email": {"password": password, "new": new}});
-    let patch = |body| me.patch("/v1/users/me", &body);
-    patch(change("wrong", &new.email)).await.complains_of(403, "wrong-password", "/email/password");
-    patch(change(&old.password, "nobody")).await.complains_of(400, "invalid-request", "/email/new");
-    let own = patch(change(&old.password, "ADA@guest.example")).await;
-    own.complains_of(400, "invalid-request", "/email/new");
-    let asked = patch(change(&old.password, &new.email)).await.expect(200).json();
+    let weak = json!({"password": old.password, "new_password": old.email});
+    me.put("/v1/users/me/password", &weak).await.complains_of(400, "invalid-request", "/new_password");
+    let change = |password: &str, new: &str| json!({"email": new, "password": password});
+    let put = |body| me.put("/v1/users/me/email", &body);
+    put(change("wrong", &new.email)).await.complains_of(403, "wrong-password", "/password");
+    put(change(&old.password, "nobody")).await.complains_of(400, "invalid-request", "/email");
+    let own = put(change(&old.password, "ADA@guest.example")).await;
+    own.complains_of(400, "invalid-request", "/email");
+    let asked = put(change(&old.password, &new.email)).await.expect(200).json();
     assert_eq!(
         (text(&asked["email"]), text(&asked["pending_email"])),
         (old.email.as_str(), new.email.as_str())

@@ -55,7 +55,7 @@ async fn a_stay_gets_longer_for_a_payment_and_shorter_with_a_refund() {
     let waiting = partner.post(&change, &json!({"offer": longer["offer"]})).await.expect(200).json();
     assert_eq!(waiting["change"]["status"], "awaiting_payment", "{waiting}");
     let payment = partner.pay(&held, "pm_card_visa").await;
-    assert_eq!((&payment["amount"]["amount"], &payment["reservation_id"]), (&json!(21_600), &held["id"]));
+    assert_eq!((&payment["amount"], &payment["reservation_id"]), (&json!(21_600), &held["id"]));
     let changed = partner.reservation(&held).await;
     assert_eq!(changed["check_out"], longer["check_out"]);
     assert_eq!((&changed["total"], &changed["paid"]), (&longer["total"], &longer["total"]));

@@ -18,7 +18,7 @@ async fn register(server: &TestServer, email: &str) -> Caller {
 }
 
 async fn request_address(server: &TestServer, user: &Caller, email: &str) {
-    user.patch("/v1/users/me", &json!({"email": {"password": PASSWORD, "new": email}})).await.expect(200);
+    user.put("/v1/users/me/email", &json!({"email": email, "password": PASSWORD})).await.expect(200);
     server.wait_until_outboxes_empty().await;
 }
 

@@ -46,7 +46,11 @@ async fn a_guest_finds_books_pays_and_cancels() {
 
     // Pay. The reservation is confirmed, and both mails arrive with their documents.
     let payment = partner.pay(&held, "pm_card_visa").await;
-    assert_eq!((text(&payment["status"]), &payment["amount"]), ("succeeded", &held["total"]), "{payment}");
+    assert_eq!(
+        (text(&payment["status"]), &payment["amount"]),
+        ("succeeded", &held["total"]["amount"]),
+        "{payment}"
+    );
     let confirmed = partner.once(&held, "confirmed").await;
     assert_eq!(confirmed["paid"], held["total"]);
     let whats: Vec<&str> =
@@ -116,7 +120,10 @@ async fn a_guest_finds_books_pays_and_cancels() {
     // Cancel before the deadline: the full amount is refunded, and mails confirm it.
     assert_eq!(confirmed["refund_if_cancelled_now"], held["total"]);
     let cancelled = partner.post(&format!("{reservation}/cancel"), &json!({})).await.expect(200).json();
-    assert_eq!((text(&cancelled["status"]), &cancelled["refund"]["amount"]), ("cancelled", &held["total"]));
+    assert_eq!(
+        (text(&cancelled["status"]), &cancelled["refund"]["amount"]),
+        ("cancelled", &held["total"]["amount"])
+    );
     server.mail("lucja@guest.example", "is cancelled").await;
     server.mail("lucja@guest.example", "Refund").await;
     server.wait_until_outboxes_empty().await;
@@ -128,24 +135,24 @@ async fn a_guest_finds_books_pays_and_cancels() {
     );
     assert_eq!(partner.reservation(&held).await["refund"]["status"], "succeeded");
 
-    // The receipt stays as it was issued: the refund has a credit note, and the confirmation of the cancelled booking says so.
+    // The receipt stays as it was issued: the refund has a refund receipt, and the confirmation of the cancelled booking says so.
     let path = format!("/v1/payments/{}", text(&payment["id"]));
     let again = partner.get(&format!("{path}/receipt.pdf")).await.expect(200);
     if let (Some(before), Some(after)) = (pdf_text(&receipt.bytes), pdf_text(&again.bytes)) {
         assert_eq!(before, after);
     }
-    let notes = partner.get(&format!("{path}/credit-notes")).await.expect(200).json();
+    let notes = partner.get(&format!("{path}/refund-receipts")).await.expect(200).json();
     assert_eq!(
         (&notes["items"][0]["number"], &notes["items"][0]["amount"]),
-        (&json!("CN-000001"), &held["total"]),
+        (&json!("RF-000001"), &held["total"]["amount"]),
         "{notes}"
     );
-    let note = partner.get(&format!("{path}/credit-notes/CN-000001/credit-note.pdf")).await.expect(200);
+    let note = partner.get(&format!("{path}/refund-receipts/RF-000001/refund-receipt.pdf")).await.expect(200);
     if let Some(read) = pdf_text(&note.bytes) {
-        assert!(read.contains("CN-000001") && read.contains(text(&payment["receipt_number"])), "{read}");
+        assert!(read.contains("RF-000001") && read.contains(text(&payment["receipt_number"])), "{read}");
     }
     let refund_mail = server.mail("lucja@guest.example", "Refund").await;
-    pdf_text(&refund_mail.pdf().expect("the mail has no credit note").bytes);
+    pdf_text(&refund_mail.pdf().expect("the mail has no refund receipt").bytes);
     assert_eq!(cancelled["cancelled_by"], "partner");
     let cancellation = partner.get(&format!("{reservation}/confirmation.pdf")).await.expect(200);
     if let Some(read) = pdf_text(&cancellation.bytes) {
@@ -158,11 +165,11 @@ async fn a_guest_finds_books_pays_and_cancels() {
 }
 
 #[tokio::test]
-async fn a_late_cancellation_costs_the_penalty_of_the_rate_plan() {
+async fn a_late_cancellation_costs_the_fee_of_the_rate_plan() {
     let server = TestServer::open().await;
     let partner = server.booker().await;
     let hotel = server.hotel_id("river").await;
-    // The Saver plan has no free cancellation and a penalty of 100 %.
+    // The Saver plan has no free cancellation and a fee of 100 %.
     let offer = partner.offer(&hotel, &Stay::from_day(30, 2), "Saver").await;
     let held = partner.hold(&offer, "late@guest.example").await;
     partner.pay(&held, "pm_card_mastercard").await;
@@ -170,7 +177,7 @@ async fn a_late_cancellation_costs_the_penalty_of_the_rate_plan() {
     assert_eq!(confirmed["refund_if_cancelled_now"]["amount"], 0);
     let path = format!("/v1/reservations/{}/cancel", text(&held["id"]));
     let cancelled = partner.post(&path, &json!({})).await.expect(200).json();
-    assert_eq!(cancelled["penalty"], held["total"]);
+    assert_eq!(cancelled["fee"], held["total"]);
     assert_eq!(
         partner.post(&path, &json!({})).await.expect(200).json()["status"],
         "cancelled",

@@ -18,12 +18,21 @@ async fn the_introduction_books_a_room() {
     else {
         return;
     };
+    let Some(_) = prerequisites::program("python3") else { return };
     let server = TestServer::plan().demo().open().await;
     // The later guides use the variables of the introduction.
     let mut script = "set -euo pipefail\n".to_owned();
-    for guide in
-        ["introduction", "authentication", "lists", "destinations", "changelog", "own-site", "tills", "books"]
-    {
+    for guide in [
+        "introduction",
+        "authentication",
+        "lists",
+        "destinations",
+        "changelog",
+        "own-site",
+        "tills",
+        "door-locks",
+        "books",
+    ] {
         script.push_str(&commands(&server, guide).await);
     }
     let directory = server.path().join("reader");
@@ -45,6 +54,7 @@ async fn the_introduction_books_a_room() {
         "check-4711",
         "-4200",
         "check-4712 to Grace Hopper",
+        " opens for sty_",
         " entries.\n",
     ] {
         assert!(text.contains(part), "{part} is missing in {text}");

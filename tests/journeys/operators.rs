@@ -21,7 +21,11 @@ async fn a_single_server_reports_its_status() {
     assert_eq!(nodes["items"][0]["name"], cluster["nodes"][0]["name"]);
     let node = &nodes["items"][0];
     assert_eq!((text(&node["state"]), &node["safe_to_stop"]), ("up", &json!(false)));
-    assert_eq!((node["groups"].as_u64(), node["leaders"].as_u64()), (Some(11), Some(11)), "{node}");
+    assert_eq!(
+        (node["replica_count"].as_u64(), node["leader_count"].as_u64()),
+        (Some(11), Some(11)),
+        "{node}"
+    );
     let name = text(&node["name"]);
     assert_eq!(admin.get(&format!("/v1/cluster/nodes/{name}")).await.expect(200).json()["name"], *name);
     let groups = admin.get("/v1/cluster/groups").await.expect(200).json();
@@ -46,7 +50,7 @@ async fn a_single_server_reports_its_status() {
 async fn a_single_server_refuses_moves() {
     let server = TestServer::plan().hotels(vec![]).open().await;
     let admin = server.admin().await;
-    let a_move = json!({"group": "auth/0", "to": "n2"});
+    let a_move = json!({"group": "auth/0", "to_node": "n2"});
     let requests = [
         ("moves", a_move),
         ("nodes/n1/drain", json!({})),
@@ -71,7 +75,7 @@ async fn a_single_server_refuses_moves() {
     admin.post("/v1/cluster/moves", &json!({"group": "auth/0"})).await.complains_of(
         400,
         "invalid-request",
-        "/to",
+        "/to_node",
     );
     admin.post("/v1/cluster/moves/mov_1/cancel", &json!({})).await.problem(404, "not-found");
     for command in [
@@ -128,7 +132,8 @@ async fn an_operator_signs_in_at_the_node_for_reading_and_recovering_only() {
 
     // A replaced secret ends tokens and sign-ins as soon as the node knows of it.
     let all = server.admin().await;
-    let rotated = all.post("/v1/clients/admin/secret", &json!({"overlap_secs": 0})).await.expect(200).json();
+    let rotated =
+        all.post("/v1/clients/admin/secret", &json!({"overlap_seconds": 0})).await.expect(200).json();
     test_support::eventually("the old secret to end", || async {
         let ended = operator.get("/v1/cluster").await.status == 401;
         (ended && sign_in(&secret).await.status != 200).then_some(())

@@ -15,7 +15,7 @@ async fn entries_are_added_changed_listed_and_removed() {
     for (list, new, unique) in [
         (
             plans.as_str(),
-            json!({"name": "Long", "amount": 7_000, "cancellation": {"penalty_percent": 0}}),
+            json!({"name": "Long", "amount": 7_000, "cancellation": {"fee_percent": 0}}),
             "/name",
         ),
         ("extras", json!({"name": "Parking", "amount": 7_000, "per": "night"}), "/name"),

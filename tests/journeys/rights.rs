@@ -19,7 +19,7 @@ async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations()
     let invited = client.post(&format!("/v1/hotels/{lost}/invitations"), &invitation).await;
     assert!(invited.status < 300, "{}", invited.text());
 
-    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotels": [kept]})).await.expect(200);
+    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotel_ids": [kept]})).await.expect(200);
     server.wait_until_outboxes_empty().await;
     let partner = server.booker().await;
     for hotel in [&lost, &kept] {
@@ -113,7 +113,7 @@ async fn pending_webhook_deliveries_of_a_lost_hotel_are_dropped() {
     let offer = partner.offer(&lost, &Stay::from_day(30, 1), "Flexible").await;
     partner.hold(&offer, "held@guest.example").await;
     eventually("an attempt", || async { receiver.received().pop() }).await;
-    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotels": [kept]})).await.expect(200);
+    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotel_ids": [kept]})).await.expect(200);
     server.wait_until_outboxes_empty().await;
     let before = receiver.received().len();
 
@@ -147,8 +147,8 @@ async fn an_omitted_role_grants_nothing() {
     let invitations = format!("/v1/hotels/{river}/invitations");
     admin.post(&invitations, &json!({"email": email})).await.complains_of(400, "invalid-request", "/role");
     let (new, everywhere) = (
-        json!({"email": email, "hotels": [river]}),
-        json!({"email": email, "hotels": ["*"], "role": "receptionist"}),
+        json!({"email": email, "administrator": false, "hotel_ids": [river]}),
+        json!({"email": email, "administrator": false, "hotel_ids": ["*"], "role": "receptionist"}),
     );
     for grant in [&new, &everywhere] {
         admin.put("/v1/users/roles", grant).await.complains_of(400, "invalid-request", "/role");

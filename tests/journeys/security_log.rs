@@ -46,13 +46,13 @@ async fn the_security_log_shows_who_did_what_with_ids_only() {
         assert!(Person::new(email, "a wrong guess").try_sign_in(&server, "profile").await.is_none());
     }
     let me = ada.signed_in(&server, "profile").await;
-    let change = json!({"password": {"current": ada.password, "new": "another good one"}});
-    let user = me.patch("/v1/users/me", &change).await.expect(200).json();
+    let change = json!({"password": ada.password, "new_password": "another good one"});
+    let user = me.put("/v1/users/me/password", &change).await.expect(200).json();
     let user = text(&user["id"]);
     admin
         .put(
             "/v1/users/roles",
-            &json!({"email": ada.email, "administrator": false, "hotels": [river], "role": "manager"}),
+            &json!({"email": ada.email, "administrator": false, "hotel_ids": [river], "role": "manager"}),
         )
         .await
         .expect(200);

@@ -116,7 +116,7 @@ fn authorize(client: &str, scope: &str) -> String {
 }
 
 async fn public_client(admin: &Caller, scope: &str) -> String {
-    let body = json!({"name": "An app", "scope": scope, "kind": "public", "redirect_uris": [BACK], "hotels": ["*"],
+    let body = json!({"name": "An app", "scope": scope, "kind": "public", "redirect_uris": [BACK], "hotel_ids": ["*"],
         "grant_types": ["authorization_code", "refresh_token", "urn:ietf:params:oauth:grant-type:device_code"]});
     let made = admin.post("/v1/clients", &body).await.expect(200).json();
     text(&made["client_id"]).to_owned()
@@ -328,7 +328,7 @@ async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     server.start().await;
     let stale = session.refreshed(&server).await;
     stale.get("/v1/clients").await.expect(200);
-    let grant = json!({"email": person.email, "administrator": true});
+    let grant = json!({"email": person.email, "administrator": true, "hotel_ids": []});
     for refused in [
         stale.put("/v1/users/roles", &grant).await,
         stale.post("/v1/cluster/backups", &json!({})).await,

@@ -61,7 +61,7 @@ async fn a_stay_of_weeks_is_tested_in_seconds() {
     let path =
         |reservation: &Value, action: &str| format!("/v1/reservations/{}/{action}", text(&reservation["id"]));
     let gone = partner.post(&path(&paid[1], "cancel"), &json!({})).await.expect(200).json();
-    assert_eq!(gone["refund"]["amount"]["amount"].as_i64(), Some(refund(&dearer)), "{gone}");
+    assert_eq!(gone["refund"]["amount"].as_i64(), Some(refund(&dearer)), "{gone}");
     assert_eq!(
         staff.post(&path(&paid[0], "check-in"), &json!({})).await.expect(200).json()["status"],
         "checked_in"

@@ -32,7 +32,7 @@ impl Expected {
             paths.extend(closed_days(admin, &base).await);
         }
         paths.extend(receipts(admin).await);
-        for kind in ["invoice.pdf", "invoice.xml", "receipt.pdf", "credit-note.pdf", "/journal?"] {
+        for kind in ["invoice.pdf", "invoice.xml", "receipt.pdf", "refund-receipt.pdf", "/journal?"] {
             assert!(paths.iter().any(|path| path.contains(kind)), "the past has no {kind}");
         }
         Self { hotel, responses: responses(admin, paths).await }
@@ -69,7 +69,7 @@ async fn invoices(admin: &Caller, base: &str) -> Vec<String> {
     paths
 }
 
-/// With the credit notes of refunds.
+/// With the refund receipts of refunds.
 async fn receipts(admin: &Caller) -> Vec<String> {
     let mut paths = Vec::new();
     for payment in items(admin, "/v1/payments?limit=100").await {
@@ -77,9 +77,9 @@ async fn receipts(admin: &Caller) -> Vec<String> {
         if payment["receipt_number"].is_string() {
             paths.push(format!("{path}/receipt.pdf"));
         }
-        let notes = payment["credit_notes"].as_array().into_iter().flatten();
+        let notes = payment["refund_receipts"].as_array().into_iter().flatten();
         paths.extend(
-            notes.map(|note| format!("{path}/credit-notes/{}/credit-note.pdf", text(&note["number"]))),
+            notes.map(|note| format!("{path}/refund-receipts/{}/refund-receipt.pdf", text(&note["number"]))),
         );
     }
     paths

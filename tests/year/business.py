@@ -53,28 +53,30 @@ class CompanyAccounts(Comparison):
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        api, today, facts = site.accountant.properties, ledger.today, Facts()
+        api, today, facts = site.accountant, ledger.today, Facts()
 
         def read(company: Company) -> Facts:
             account = site.books.get(f"companies/{site.company_id(company)}/account").json()
-            month = api.get_company_statement(site.id, site.company_id(company), from_=today.replace(day=1), to=today)
+            month = api.companies.get_statement(site.id, site.company_id(company), from_=today.replace(day=1), to=today)
             return {
                 (company.name, "on no invoice"): account["uninvoiced_total"]["amount"],
                 (company.name, "in no settlement"): account["unsettled_total"]["amount"],
-                (company.name, "open items"): [(one["number"], one["open"]["amount"]) for one in account["open_items"]],
+                (company.name, "open items"): [
+                    (one["entry_number"], one["open"]["amount"]) for one in account["open_items"]
+                ],
                 (company.name, "opening balance"): month.opening_balance.amount,
-                (company.name, "statement"): [(one.date, one.kind, one.amount.amount) for one in month.account_entries],
+                (company.name, "statement"): [(one.date, one.kind, one.amount) for one in month.account_entries],
                 (company.name, "closing balance"): month.closing_balance.amount,
             }
 
         for found in site.pool.map(read, self._chosen(ledger)):
             facts |= found
-        for debtor in api.get_receivables_report(site.id).companies:
+        for debtor in api.reports.get_receivables(site.id).companies:
             ages = debtor.ages
             overdue = (ages.overdue_up_to_30_days, ages.overdue_up_to_60_days, ages.overdue_up_to_90_days)
             amounts = [one.amount for one in (ages.not_due, *overdue, ages.overdue_over_90_days)]
             facts[debtor.name, "open items by age"], facts[debtor.name, "credit"] = amounts, ages.credit.amount
-        issued = list(api.list_invoices(site.id, from_=today, to=today, limit=100)) if ledger.billed else []
+        issued = list(api.invoices.list(site.id, from_=today, to=today, limit=100)) if ledger.billed else []
         for name, id_ in site.companies.items():
             facts[name, "today's invoices"] = [
                 (one.total.amount, one.open.amount, (one.due_on - one.issued_on).days)
@@ -115,10 +117,10 @@ class Commission(Comparison):
         return facts | dict(sums)
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        api, (first, last) = site.accountant.properties, self._month(ledger)
+        api, (first, last) = site.accountant, self._month(ledger)
 
         def read(company: Company) -> Facts:
-            report = api.get_company_commission(site.id, site.company_id(company), from_=first, to=last)
+            report = api.companies.get_commission(site.id, site.company_id(company), from_=first, to=last)
             facts: Facts = {(company.name, "total"): report.commission.amount}
             for one in report.reservations:
                 figures = (one.room_night_count, one.room_revenue.amount, one.commission.amount)
@@ -162,7 +164,7 @@ class Blocks(Comparison):
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         names, facts = {room_type.id: room_type.name for room_type in site.room_types.values()}, Facts()
         ids = [site.blocks[group] for group in self._chosen(ledger)]
-        for block in site.pool.map(lambda id_: site.desk.properties.get_block(site.id, id_), ids):
+        for block in site.pool.map(lambda id_: site.desk.blocks.get(site.id, id_), ids):
             facts[block.name, "released"] = block.released_at is not None
             for night in block.nights:
                 figures = (night.rooms, night.picked_up, night.rooms_left)

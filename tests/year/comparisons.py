@@ -103,12 +103,12 @@ class DayLists(Comparison):
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        api = site.desk.properties
+        api = site.desk
         lists: dict[str, Iterable[HotelStay]] = {
-            "arrival": api.list_arrivals(site.id, date=ledger.today),
-            "departure": api.list_departures(site.id, date=ledger.today),
-            "in house": api.list_in_house(site.id, date=ledger.today),
-            "overdue arrival": api.list_overdue_arrivals(site.id, date=ledger.today),
+            "arrival": api.front_desk.list_arrivals(site.id, date=ledger.today),
+            "departure": api.front_desk.list_departures(site.id, date=ledger.today),
+            "in house": api.front_desk.list_in_house(site.id, date=ledger.today),
+            "overdue arrival": api.front_desk.list_overdue_arrivals(site.id, date=ledger.today),
         }
         # The ledger has the same words for a room as for a booking.
         statuses = {"expected": "confirmed", "in_house": "checked_in", "departed": "checked_out"}
@@ -121,7 +121,10 @@ class DayLists(Comparison):
                     stay.guests,
                     balance,
                 )
-        waiting = {"payment requested": api.list_payment_requests(site.id), "option": api.list_options(site.id)}
+        waiting = {
+            "payment requested": api.front_desk.list_payment_requests(site.id),
+            "option": api.front_desk.list_options(site.id),
+        }
         for name, reservations in waiting.items():
             for one in reservations:
                 facts[site.reference(one.id), f"{name}, {one.guest.name}"] = (
@@ -129,9 +132,9 @@ class DayLists(Comparison):
                     one.guests,
                     one.balance.amount,
                 )
-        for one in api.list_deposits(site.id):
+        for one in api.front_desk.list_deposits(site.id):
             deposit = one.payment.deposit
-            facts[site.reference(one.id), "deposit"] = (deposit.amount.amount, deposit.due_on) if deposit else "listed"
+            facts[site.reference(one.id), "deposit"] = (deposit.amount, deposit.due_on) if deposit else "listed"
         return facts
 
     def mistake(self, account: Account) -> Account:
@@ -157,7 +160,7 @@ class NightAudit(Comparison):
         return tasks | {("the hotel", "business date"): ledger.today}
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        audit = site.desk.properties.get_night_audit(site.id)
+        audit = site.desk.front_desk.get_night_audit(site.id)
         # The ledger does not assign rooms, and does not know the lines of an invoice.
         tasks = [task for task in audit.tasks if task.kind not in ("no_room", "outdated_invoice")]
         facts: Facts = {(site.reference(task.reservation_id), task.kind.replace("_", " ")): True for task in tasks}
@@ -192,7 +195,7 @@ class Inventory(Comparison):
                 night.blocked,
                 night.rooms_left,
             )
-            for calendar in site.revenue_manager.properties.get_calendars(site.id, from_=ledger.today, to=last)
+            for calendar in site.revenue_manager.calendars.get_for_hotel(site.id, from_=ledger.today, to=last)
             for night in calendar.nights
             if night.taken or night.blocked
         }
@@ -227,7 +230,7 @@ class Folios(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         references = [account.booking.reference for account in self._chosen(ledger)]
-        folios = site.pool.map(lambda reference: site.desk.reservations.get_folio(site.ids[reference]), references)
+        folios = site.pool.map(lambda reference: site.desk.folios.get(site.ids[reference]), references)
         sums: Counter[tuple[str, str]] = Counter()
         for reference, folio in zip(references, folios, strict=True):
             for line in folio.lines:
@@ -259,7 +262,7 @@ class Invoices(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         def read(reference: str) -> object:
-            issued = site.accountant.reservations.list_invoices(site.ids[reference])
+            issued = site.accountant.invoices.list_for_reservation(site.ids[reference])
             invoices = sorted((one for one in issued if is_written(one)), key=lambda one: one.issued_on)
             return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
 

@@ -16,7 +16,7 @@ class Documents:
         for payment in site.books.items("/v1/payments", {"hotel_id": site.id, "limit": 100}):
             if number := payment.get("receipt_number"):
                 present.append(("receipt", number, (payment["id"], payment["reservation_id"])))
-            for note in payment["credit_notes"]:
+            for note in payment["refund_receipts"]:
                 present.append(("refund receipt", note["number"], (payment["id"], note.get("refund_id"))))
         found = []
         for kind, number, document in present:

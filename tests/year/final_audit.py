@@ -56,18 +56,18 @@ def _balances_left(site: Installation, ledger: Ledger, stories: list[Story]) -> 
     print(
         f"all balances must be zero, except those of {len(going_on)} bookings that go on and of their {len(parties)} companies"
     )
-    debtors = site.accountant.properties.get_receivables_report(site.id).companies
+    debtors = site.accountant.reports.get_receivables(site.id).companies
     return found + [f"{debtor.name}: its account is not settled: {debtor.ages}" for debtor in debtors]
 
 
 def _portals_left(site: Installation, ledger: Ledger) -> list[str]:
     """Each portal's account is at zero after its payouts and commission. Only stays that have not ended are in no settlement."""
-    found, api, today = [], site.accountant.properties, ledger.today
+    found, api, today = [], site.accountant, ledger.today
     for portal, own in ledger.receivables.items():
         if portal.kind != "portal":
             continue
         id_ = site.company_id(portal)
-        left = api.get_company_statement(site.id, id_, from_=today.replace(day=1), to=today).closing_balance.amount
+        left = api.companies.get_statement(site.id, id_, from_=today.replace(day=1), to=today).closing_balance.amount
         unsettled = site.books.get(f"companies/{id_}/account").json()["unsettled_total"]["amount"]
         items = [one.items[portal] for one in ledger.accounts.values() if portal in one.items and not one.has_ended]
         to_come = sum(collected - commission for collected, commission in items)
@@ -85,7 +85,7 @@ def _portals_left(site: Installation, ledger: Ledger) -> list[str]:
 
 def _by_beancount(site: Installation, books: Books, python: str) -> Counter[str]:
     # The server's archive has a limited number of invoices.
-    journal = site.books.get("journal", {"from": min(books.hashes), "to": max(books.hashes), "format": "beancount"})
+    journal = site.books.get("journal.beancount", {"from": min(books.hashes), "to": max(books.hashes)})
     file = site.cluster.folder / "books.zip"
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("journal.beancount", journal.content)

@@ -27,11 +27,11 @@ class ReturningGuests(Comparison):
         }
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        api = site.desk.properties
+        api = site.desk
         return {
             (name, "bookings of each record"): [
-                sorted(site.reference(one.id) for one in api.list_guest_reservations(site.id, guest.id, limit=100))
-                for guest in api.list_guests(site.id, q=REGULARS[name])
+                sorted(site.reference(one.id) for one in api.guests.list_reservations(site.id, guest.id, limit=100))
+                for guest in api.guests.list(site.id, q=REGULARS[name])
             ]
             for name in self._chosen(ledger)
         }
@@ -64,11 +64,11 @@ class ErasedGuests(Comparison):
             reference = one.booking.reference
             guest = site.desk.reservations.get(site.ids[reference]).guest
             facts[reference, "name and address"] = (guest.name, guest.email)
-            invoices = site.accountant.reservations.list_invoices(site.ids[reference])
+            invoices = site.accountant.invoices.list_for_reservation(site.ids[reference])
             buyers = [invoice.buyer and invoice.buyer.name for invoice in invoices if is_written(invoice)]
             facts[reference, "buyers of the invoices"] = buyers
             for text in (one.booking.name, one.booking.email, reference):
-                found = site.desk.properties.list_guests(site.id, q=text, limit=100)
+                found = site.desk.guests.list(site.id, q=text, limit=100)
                 # Other guests have the same name.
                 facts[reference, f"found by {text}"] = any(
                     record.id == site.erased.get(reference) or record.email == one.booking.email for record in found
@@ -97,7 +97,7 @@ class GuestRegister(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         first, facts = ledger.today - REGISTER_DAYS * DAY, Facts()
-        for entry in site.desk.properties.list_register(site.id, from_=first, to=ledger.today, limit=100):
+        for entry in site.desk.front_desk.list_register(site.id, from_=first, to=ledger.today, limit=100):
             names = [f"{person.given_name} {person.family_name}" for person in entry.people]
             facts[site.reference(entry.reservation_id), "entry"] = (entry.check_in, entry.check_out, names)
         return facts

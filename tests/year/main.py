@@ -181,7 +181,7 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
             print(f"{day}: {play.counts.total()} steps, {count} differences, {time.monotonic() - began:.0f} s")
 
     print(f"{play.counts.total()} steps: {listing(play.counts)}")
-    print(f"through Beds24: {listing(play.cases)}")
+    print(f"rare cases: {listing(play.cases)}")
     # Another seed or size may have no row for a case.
     if options.is_default_play and not options.faults and not all(play.cases.values()):
         print("the default play must have each of these cases")

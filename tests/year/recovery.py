@@ -22,7 +22,7 @@ def rooms_on_sale_again(site: Installation, ledger: Ledger, lost: list[Entry]) -
     known = _known_rooms(site, ledger, lost)
     last = max([ledger.today, *(night for _, night in known)])
     codes = {room_type.id: code for code, room_type in site.room_types.items()}
-    nights = site.revenue_manager.properties.get_ari(site.id, from_=ledger.today, to=last).items
+    nights = site.revenue_manager.calendars.get_ari(site.id, from_=ledger.today, to=last).items
     on_sale = {(codes[night.room_type_id], night.date): night.available for night in nights}
     return [
         f"{room_type_name(code)}: {rooms} are on sale for {night}, but {known[code, night]} of {ledger.rooms[code]} are booked"
@@ -158,10 +158,10 @@ def _repeat_discount(site: Installation, id_: str, refund: steps.Refund, patienc
     """The bank has the refund, but not the discount that went with it."""
     desk = site.desk.reservations
     wait_for("the refund to be recovered", lambda: desk.get_folio(id_).balance.amount == refund.amount, patience)
-    discount = models.FolioLineCreate(discount=refund.amount)
+    discount = models.FolioDiscountCreate(amount=refund.amount)
     if not refund.at_bank:
-        discount.lines = [operations.first_night(site, id_)]
-    desk.create_folio_line(id_, discount)
+        discount.line_numbers = [operations.first_night(site, id_)]
+    site.desk.folios.create_discount(id_, discount)
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:
@@ -180,9 +180,9 @@ def _refund_unmatched(site: Installation, reference: str) -> int:
     """Returns the amount, once the rooms that were held for the booking are on sale again."""
     refunded, findings = 0, _unmatched(site, reference)
     for finding in findings:
-        if finding.amount and finding.amount.amount:
-            refund = site.desk.payments.create_refund(finding.payment_id, models.RefundCreate(reason="Lost"))
-            refunded += refund.amount.amount
+        if finding.amount:
+            refund = site.desk.refunds.create(finding.payment_id, models.RefundCreate(reason="Lost"))
+            refunded += refund.amount
         else:
             site.desk.findings.resolve(finding.payment_id, models.FindingResolve(note="Booked again"))
     if findings:

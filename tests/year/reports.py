@@ -41,9 +41,7 @@ class NightReports(_OfVat):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         facts: Facts = {}
-        for day in site.accountant.properties.get_performance_report(
-            site.id, from_=self._first(ledger), to=ledger.today
-        ):
+        for day in site.accountant.reports.get_performance(site.id, from_=self._first(ledger), to=ledger.today):
             revenue = {"room revenue": day.room_revenue.amount, "fee revenue": day.fee_revenue.amount}
             figures = revenue | {"rooms sold": day.rooms_sold, "guests": day.guest_nights}
             facts |= {(str(day.date), name): figure for name, figure in figures.items()}
@@ -87,7 +85,7 @@ class InvoiceVat(_OfVat):
         for one in site.books.get("trial-balance").json()["accounts"]:
             if one["account"].startswith("tax:vat:"):
                 rest[one["account"].removeprefix("tax:vat:")] -= one["amount"]
-        issued = site.accountant.properties.list_invoices(site.id, limit=100)
+        issued = site.accountant.invoices.list(site.id, limit=100)
         for invoice in (one for one in issued if one.kind == "invoice" and not one.credit_note_id):
             payer = (
                 site.company_name(invoice.company_id) if invoice.company_id else site.reference(invoice.reservation_id)
@@ -100,7 +98,7 @@ class InvoiceVat(_OfVat):
                 sums[payer, f"invoiced at {rate} %"] += 0 if is_unfinished else gross
                 rest[str(rate)] -= part.amount
         # The ledger does not know which charges of these guests are invoiced, so it counts none of them.
-        for folio in site.pool.map(lambda reference: site.desk.reservations.get_folio(site.ids[reference]), unfinished):
+        for folio in site.pool.map(lambda reference: site.desk.folios.get(site.ids[reference]), unfinished):
             for line in (one for one in folio.lines if one.invoice_id and one.payer.kind != "company"):
                 rest.update({f"{tax.percent:g}": tax.amount for tax in line.taxes if tax.percent})
         return dict(sums) | {

@@ -89,7 +89,7 @@ def damage_service(site: Installation, today: date) -> None:
     cluster.wait_until_complete()
     cluster.wait_until_solved("damage")
     # This waits while online sales are paused.
-    site.revenue_manager.properties.get_ari(site.id, from_=today, to=today)
+    site.revenue_manager.calendars.get_ari(site.id, from_=today, to=today)
     print(f"{today}: damaged every replica of {DAMAGED}, and restored it by the commands in the messages")
 
 

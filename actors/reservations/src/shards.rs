@@ -27,6 +27,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::ExpireOption(reservation)
         | Timer::SendRefund(reservation)
         | Timer::Collect(reservation)
+        | Timer::AnnounceMoves(reservation, _)
         | Timer::CreditInvoices(reservation)
         | Timer::CancelTestBookings(reservation)
         | Timer::InviteToRegister(reservation)
@@ -68,6 +69,8 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::SentEnquiry(sent) => Some(sent.id.slot()),
         Reply::Sale(sale) => Some(sale.hotel.slot()),
         Reply::Done(())
+        | Reply::CalendarOutcome(_)
+        | Reply::NoteIndex(_)
         | Reply::Kept(_)
         | Reply::Amount(_)
         | Reply::PaymentOpening(_)

@@ -180,11 +180,11 @@ fn a_fee_is_refused_by_name_if_it_is_not_the_hotels_or_does_not_fit() {
     let elsewhere = staff(hotel_in("other", "UTC").id);
     let range = "The fee must be between 0 and the amount paid. The maximum is 21,000 minor units.";
     let table = [
-        (&ann, paid.id, euros(0), "penalty", "Only the hotel may set the cancellation fee."),
-        (&agency, partners.id, euros(0), "penalty", "Only the hotel may set the cancellation fee."),
-        (&clerk, paid.id, euros(-1), "penalty", range),
-        (&clerk, paid.id, euros(21_001), "penalty", range),
-        (&clerk, paid.id, dollars, "penalty/currency", "The booking is in EUR."),
+        (&ann, paid.id, euros(0), "fee", "Only the hotel may set the cancellation fee."),
+        (&agency, partners.id, euros(0), "fee", "Only the hotel may set the cancellation fee."),
+        (&clerk, paid.id, euros(-1), "fee", range),
+        (&clerk, paid.id, euros(21_001), "fee", range),
+        (&clerk, paid.id, dollars, "fee/currency", "The booking is in EUR."),
     ];
     for (caller, id, fee, field, why) in table {
         match cancel_for(&bench, caller, id, fee) {

@@ -59,13 +59,13 @@ enum Step {
 
 fn cancellation() -> impl Strategy<Value = Value> {
     let fees = vec![
-        json!({"penalty_percent": 10}),
-        json!({"penalty_percent": 50}),
-        json!({"penalty_percent": 100}),
-        json!({"penalty_nights": 1}),
-        json!({"penalty_nights": 2}),
-        json!({"penalty_nights": 1, "steps": [{"hours_before": 160, "penalty_percent": 50}]}),
-        json!({"penalty_percent": 20, "steps": [{"hours_before": 160, "penalty_nights": 2}]}),
+        json!({"fee_percent": 10}),
+        json!({"fee_percent": 50}),
+        json!({"fee_percent": 100}),
+        json!({"fee_nights": 1}),
+        json!({"fee_nights": 2}),
+        json!({"fee_nights": 1, "steps": [{"hours_before": 160, "fee_percent": 50}]}),
+        json!({"fee_percent": 20, "steps": [{"hours_before": 160, "fee_nights": 2}]}),
     ];
     // Never free, free for later arrivals only, and no longer free.
     (select(fees), select(vec![None, Some(170), Some(2_000)])).prop_map(|(mut terms, hours)| {

@@ -271,7 +271,7 @@ fn the_company_of_a_booking_is_set_changed_and_removed() {
 #[tokio::test]
 async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
     let (api, clerk, id) = (test_api(false), clerk(), hotel().id);
-    let plan = |name: &str, amount: i64| json!({"name": name, "amount": amount, "negotiated": amount < 10_000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}});
+    let plan = |name: &str, amount: i64| json!({"name": name, "amount": amount, "negotiated": amount < 10_000, "cancellation": {"free_until_hours": 24, "fee_percent": 80}});
     let line = json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
         "latitude": 48.1, "longitude": 11.6, "time_zone": "UTC", "stars": 4, "description": "By the river.", "amenities": [],
         "currency": "EUR", "taxes": [], "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
@@ -307,35 +307,26 @@ async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
         ["Nordwind AG", "Ada Lovelace", "Mary Somerville"].iter().all(|name| xml.contains(name)),
         "{xml}"
     );
-    let pay = async |currency: &str| {
-        api.post(
-            &clerk,
-            &format!("{path}/payments"),
-            json!({"amount": {"amount": 30_000, "currency": currency}}),
-        )
-        .await
-        .status
+    let pay = async |method: &str| {
+        let new = json!({"amount": 30_000, "payment_method": method});
+        api.post(&clerk, &format!("{path}/payments"), new).await.status
     };
-    assert_eq!((pay("USD").await, pay("EUR").await), (422, 201));
+    assert_eq!((pay("cheque").await, pay("bank_transfer").await), (422, 201));
     assert_eq!(api.get(&clerk, &format!("{path}/account")).await.json["ages"]["not_due"]["amount"], 10_000);
-    let write_off = async |amount: i64, currency: &str| {
-        let amount = json!({"amount": amount, "currency": currency});
+    let write_off = async |amount: i64| {
         let new = json!({"entry_number": 1, "amount": amount, "kind": "bad_debt", "reason": "Insolvent"});
         api.post(&clerk, &format!("{path}/write-offs"), new).await
     };
-    for (amount, currency, status, field) in
-        [(0, "EUR", 422, "/amount"), (-1, "EUR", 400, "amount"), (100, "USD", 422, "/amount/currency")]
-    {
-        let refused = write_off(amount, currency).await;
+    for (amount, status, field) in [(0, 400, "/amount"), (-1, 400, "/amount"), (10_001, 422, "/amount")] {
+        let refused = write_off(amount).await;
         assert!(refused.status == status && refused.text.contains(field), "{}", refused.text);
     }
-    let lost = write_off(10_000, "EUR").await;
+    let lost = write_off(10_000).await;
     assert_eq!((lost.status, &lost.json["write_off_kind"]), (201, &json!("bad_debt")), "{}", lost.text);
     let reverse = format!("{}/reverse", lost.location.as_ref().unwrap());
     let reversal = api.post(&clerk, &reverse, json!({"reason": "Solvent"})).await.json;
     assert_eq!((&reversal["kind"], &reversal["reason"]), (&json!("write_off_reversal"), &json!("Solvent")));
-    assert_eq!(pay("EUR").await, 201);
-    let refund = json!({"amount": {"amount": 20_000, "currency": "EUR"}, "pay_out": true});
-    let refund = api.post(&clerk, &format!("{path}/payments"), refund).await;
+    assert_eq!(pay("bank_transfer").await, 201);
+    let refund = api.post(&clerk, &format!("{path}/refunds"), json!({"amount": 20_000})).await;
     assert_eq!((refund.status, &refund.json["kind"]), (201, &json!("refund")), "{}", refund.text);
 }

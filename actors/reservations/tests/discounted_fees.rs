@@ -40,10 +40,10 @@ fn fees(of: &Reservation) -> i64 {
 #[test]
 fn goodwill_lowers_the_fee_and_the_refund_of_a_cancellation() {
     for (cancellation, shown, fee) in [
-        (json!({"free_until_hours": 24, "penalty_percent": 100}), 20_000, 0),
-        (json!({"penalty_percent": 100}), 20_000, 20_000),
-        (json!({"penalty_percent": 50}), 10_000, 10_000),
-        (json!({"penalty_nights": 1}), 6_666, 6_666),
+        (json!({"free_until_hours": 24, "fee_percent": 100}), 20_000, 0),
+        (json!({"fee_percent": 100}), 20_000, 20_000),
+        (json!({"fee_percent": 50}), 10_000, 10_000),
+        (json!({"fee_nights": 1}), 6_666, 6_666),
     ] {
         let (bench, paid) = booked(&cancellation, 3, 1);
         give_back(&bench, &paid, 10_000);
@@ -61,7 +61,7 @@ fn goodwill_lowers_the_fee_and_the_refund_of_a_cancellation() {
 #[test]
 fn a_no_show_and_an_early_departure_cost_a_share_of_the_discounted_nights() {
     let arrival = || {
-        let (bench, paid) = booked(&json!({"penalty_percent": 50}), 3, 1);
+        let (bench, paid) = booked(&json!({"fee_percent": 50}), 3, 1);
         give_back(&bench, &paid, 9_000);
         bench.set_now(at("2026-12-24T16:00:00Z"));
         (bench, paid)
@@ -85,7 +85,7 @@ fn a_no_show_and_an_early_departure_cost_a_share_of_the_discounted_nights() {
 #[test]
 fn a_discount_on_one_room_lowers_only_the_fee_of_that_room() {
     let discounted = || {
-        let (bench, paid) = booked(&json!({"penalty_percent": 100}), 1, 2);
+        let (bench, paid) = booked(&json!({"fee_percent": 100}), 1, 2);
         post(&bench, &paid, NewLine::discount(6_000, &[1]));
         (bench, paid)
     };
@@ -104,14 +104,14 @@ fn a_discount_on_one_room_lowers_only_the_fee_of_that_room() {
 
 #[test]
 fn a_change_keeps_the_discounted_fee_of_the_first_night() {
-    let (bench, paid) = booked(&json!({"penalty_nights": 1}), 3, 1);
+    let (bench, paid) = booked(&json!({"fee_nights": 1}), 3, 1);
     let ann = user("ann");
     post(&bench, &paid, NewLine::discount(10_000, &[2]));
     // The free night becomes the first one.
     assert_eq!(change(&bench, &ann, &paid, nights("2026-12-25", 2), 1).unwrap().change.penalty, 0);
     assert_eq!(now(&bench, &paid).penalty_at(bench.now()), 10_000);
 
-    let (bench, paid) = booked(&json!({"penalty_nights": 1}), 1, 1);
+    let (bench, paid) = booked(&json!({"fee_nights": 1}), 1, 1);
     give_back(&bench, &paid, 4_000);
     let longer = change(&bench, &ann, &paid, nights(DAY, 3), 1).unwrap().change;
     pay_change(&bench, paid.id, &longer, 2);
@@ -125,7 +125,7 @@ fn a_change_that_keeps_the_price_keeps_the_discounted_price() {
         (nights("2027-01-10", 3), vec![10_000; 3]),
         (nights("2027-01-10", 1), vec![28_000]),
     ] {
-        let (bench, paid) = booked(&json!({"penalty_percent": 100}), 3, 1);
+        let (bench, paid) = booked(&json!({"fee_percent": 100}), 3, 1);
         give_back(&bench, &paid, 3_000);
         let (reservation, quote) = (paid.id, offer(&bench, &clerk(), &paid, stay, 1, 0).unwrap());
         let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price: true };

@@ -15,7 +15,7 @@ const DAY: &str = "2026-12-24";
 
 /// Rooms for 100 with 7 % VAT.
 fn with_extras() -> Value {
-    let mut line = line(json!([{"cancellation": {"penalty_percent": 50}}]));
+    let mut line = line(json!([{"cancellation": {"fee_percent": 50}}]));
     line["taxes"] = json!([{"name": "VAT", "percent": 7, "included": true}]);
     line["extras"] = json!([
         {"name": "Breakfast", "amount": 1_190, "per": "person_night", "tax": {"name": "VAT", "percent": 19, "included": true}},

@@ -12,7 +12,7 @@ async fn opened() -> (TestApi, Value) {
     let line = json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
         "latitude": 48.1, "longitude": 11.6, "time_zone": "UTC", "stars": 4, "description": "By the river.",
         "amenities": ["wifi"], "currency": "EUR", "taxes": [], "room_types": [{"name": "Double", "sleeps": 2, "rooms": 40,
-            "rate_plans": [{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "penalty_percent": 40}}]}]});
+            "rate_plans": [{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "fee_percent": 40}}]}]});
     let imported = api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;
     assert_eq!((imported.status, &imported.json["created"]), (200, &json!(1)), "{}", imported.text);
     let offer = offer(&api, 1).await;

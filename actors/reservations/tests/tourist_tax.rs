@@ -187,7 +187,7 @@ fn line() -> Value {
         "time_zone": "Europe/Paris", "currency": "EUR",
         "tourist_taxes": [{"id": "city", "name": "Taxe de séjour", "amount": 310, "exempt_below_age": 18, "max_nights": 7, "due": "at_hotel"}],
         "room_types": [{"name": "Double", "sleeps": 4, "rooms": 2, "rate_plans": [
-            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}}]}]})
+            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "fee_percent": 80}}]}]})
 }
 
 #[tokio::test]

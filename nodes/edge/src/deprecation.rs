@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use poem::Response;
 use poem::http::{HeaderName, HeaderValue, header};
 use protocol::Timestamp;
 

@@ -83,8 +83,8 @@ pub use payload::{
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{
-    Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf,
-    Secret, WithETag, Xml,
+    Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, NoContent, NoStore, Pdf, Secret,
+    WithETag, Xml,
 };
 pub use scope::{AnyScope, Scope};
 pub use server::{

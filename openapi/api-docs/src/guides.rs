@@ -21,6 +21,7 @@ const ORDER: &[&str] = &[
     "rooms-and-payments",
     "own-site",
     "tills",
+    "door-locks",
     "books",
     "events",
     "testing",

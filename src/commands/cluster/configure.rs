@@ -154,9 +154,12 @@ mod tests {
             let services = asked["services"].as_array().unwrap();
             services.iter().find(|service| service["service"] == name).unwrap().clone()
         };
-        let pdf = json!({"service": "pdf", "replicas": 1, "only_on": ["big"], "never_with": []});
+        let pdf = json!({"service": "pdf", "replica_count": 1, "only_on": ["big"], "never_with": []});
         assert_eq!(of("pdf"), pdf);
-        assert_eq!((&of("reservations")["shards"], &of("directory")["replicas"]), (&json!(4), &json!(3)));
+        assert_eq!(
+            (&of("reservations")["shards"], &of("directory")["replica_count"]),
+            (&json!(4), &json!(3))
+        );
         std::fs::write(file.path(), "[services.pdf]\nreplicas = 2\n").unwrap();
         let wrong = settings::load_cluster(file.path()).unwrap_err().to_string();
         assert!(wrong.contains("line 2") && wrong.contains("1, 3, 5 or 7"), "{wrong}");

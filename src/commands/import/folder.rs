@@ -56,7 +56,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let object = |name: &str| {
         serde_json::from_str::<Value>(&read(&folder, name)?).with_context(|| format!("reading {name}"))
     };
-    let old = object("property.json")?;
+    let old = object("settings.json")?;
     let staff = object("staff.json")?;
     let mut server = RetryingClient::sign_in(&target).await?;
     let imported: Value = server.post_idempotent("/v1/hotels/import", &hotel).await?;

@@ -54,8 +54,8 @@ async function measure({ server, hotels, choose, nodes }) {
   };
   const { failed } = await pacedDuring(watch(), PER_SECOND, (index) => hold(server.edge(cycle(server.nodes, index))));
   const { items } = await server.api("GET", "/v1/cluster/moves?limit=100");
-  for (const { started_at, group, from, to, phase, reason } of items.filter(({ reason }) => reason.startsWith("automatic"))) {
-    console.error(`  ${server.url}: ${started_at} ${group} ${from} → ${to}, ${phase}: ${reason}`);
+  for (const { started_at, group, from_node, to_node, phase, reason } of items.filter(({ reason }) => reason.startsWith("automatic"))) {
+    console.error(`  ${server.url}: ${started_at} ${group} ${from_node} → ${to_node}, ${phase}: ${reason}`);
   }
   return { first, last, failed };
 }

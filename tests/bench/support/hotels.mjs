@@ -19,7 +19,7 @@ export function random(state = 1) {
 
 export const roomType = (index, rooms, plans = 1) => ({
   name: `Type ${index + 1}`, rooms, sleeps: 2,
-  rate_plans: list(plans, (plan) => ({ name: `Rate ${plan + 1}`, amount: 10_000 + 500 * plan, cancellation: { free_until_hours: 24, penalty_percent: 100 } })),
+  rate_plans: list(plans, (plan) => ({ name: `Rate ${plan + 1}`, amount: 10_000 + 500 * plan, cancellation: { free_until_hours: 24, fee_percent: 100 } })),
 });
 
 // A zone in which it is about noon, so that no business day ends during the run. The sign of these zones is inverted.

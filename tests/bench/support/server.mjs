@@ -91,7 +91,7 @@ export class Server {
     const mails = () => readdirSync(outbox).filter((name) => name.endsWith(".eml")).map((name) => readFileSync(join(outbox, name), "latin1").replace(/=\r?\n/g, ""));
     const [, token] = await until("an email", () => existsSync(outbox) && mails().find((text) => text.includes(email))?.match(/verify-email\?token=3D([\w.~-]+)/));
     ok(await send("POST", `${this.url}/v1/users/verify-email`, { token }));
-    await this.api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [hotelId], role: "manager" });
+    await this.api("PUT", "/v1/users/roles", { email, administrator: false, hotel_ids: [hotelId], role: "manager" });
     const visitor = new Visitor(this.url), page = ok(await visitor.get("/sign-in"));
     ok(await visitor.post("/sign-in", { csrf: hidden(page, "csrf"), once: hidden(page, "once"), email, password }));
     return visitor;

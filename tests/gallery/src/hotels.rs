@@ -155,11 +155,11 @@ fn profile(index: usize) -> Hotel {
 /// A room type of the `index`th hotel. Only hotels with an even index have a rate with free cancellation.
 fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> RoomType {
     let id = RoomTypeId::of_name(hotel(index), name);
-    let plan = |name: &str, price: f64, free_until_hours, penalty_percent| RatePlan {
+    let plan = |name: &str, price: f64, free_until_hours, fee_percent| RatePlan {
         id: RatePlanId::of_name(id, name),
         name: name.to_owned(),
         amount: price.round() as i64,
-        cancellation: Cancellation::new(free_until_hours, penalty_percent),
+        cancellation: Cancellation::new(free_until_hours, fee_percent),
         active: true,
         reference: None,
         meal_plan: Some(MealPlan::Breakfast),

@@ -109,30 +109,30 @@ async fn a_booking_cannot_be_cancelled_once_the_check_in_day_is_over() {
 }
 
 #[tokio::test]
-async fn a_cancelled_booking_says_who_cancelled_and_has_credit_notes() {
+async fn a_cancelled_booking_says_who_cancelled_and_has_refund_receipts() {
     let site = Site::start().await;
     let mut browser = site.browser();
     let id = site.book(Status::Cancelled).await;
     let (booking, key) = (format!("/bookings/{id}"), format!("?key={}", site.tag(id).await));
     let shown = browser.get(&format!("{booking}{key}")).await;
-    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Refund receipt CN-000001 (PDF)"] {
+    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Refund receipt RF-000001 (PDF)"] {
         assert!(shown.has(text), "{text}: {}", shown.body);
     }
     assert!(!shown.has("The hotel cancelled") && !shown.has("Cancelled by the hotel"));
-    let note = browser.get(&format!("{booking}/credit-notes/CN-000001.pdf")).await;
+    let note = browser.get(&format!("{booking}/refund-receipts/RF-000001.pdf")).await;
     assert_eq!(
         (note.status, &note.headers[header::CONTENT_TYPE]),
         (StatusCode::OK, &"application/pdf".parse().unwrap())
     );
     assert!(
-        note.headers[header::CONTENT_DISPOSITION].to_str().unwrap().contains("refund-receipt-CN-000001.pdf")
+        note.headers[header::CONTENT_DISPOSITION].to_str().unwrap().contains("refund-receipt-RF-000001.pdf")
     );
-    for wrong in ["CN-000002.pdf", "CN-000001", "%2e%2e.pdf"] {
-        let seen = browser.get(&format!("{booking}/credit-notes/{wrong}")).await;
+    for wrong in ["RF-000002.pdf", "RF-000001", "%2e%2e.pdf"] {
+        let seen = browser.get(&format!("{booking}/refund-receipts/{wrong}")).await;
         assert_eq!(seen.status, StatusCode::NOT_FOUND, "{wrong}");
     }
     let mut stranger = site.browser();
-    let seen = stranger.get(&format!("{booking}/credit-notes/CN-000001.pdf")).await;
+    let seen = stranger.get(&format!("{booking}/refund-receipts/RF-000001.pdf")).await;
     assert_eq!(seen.status, StatusCode::NOT_FOUND);
 
     let reservation = site.book(Status::Confirmed).await;

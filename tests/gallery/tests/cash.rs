@@ -38,7 +38,7 @@ async fn a_sale_gets_a_receipt_and_is_reversed() {
     let typed = [("lines.0.description", "Postcard"), ("lines.0.unit_amount", "2"), ("method", "cash")];
     let page = submit(&mut browser, &page.body, "/sales", &typed).await;
     assert!(page.has("needs either an item from the price list"), "{}", page.body);
-    let typed = [&typed[..], &[("lines.0.tax", "0")]].concat();
+    let typed = [&typed[..], &[("lines.0.tax_percent", "0")]].concat();
     let page = submit(&mut browser, &page.body, "/sales", &typed).await;
     assert!(page.has("The sale is recorded.") && page.has("Postcard"), "{}", page.body);
     let page = submit(&mut browser, &page.body, "/sales/1", &[("reason", "Entered twice")]).await;

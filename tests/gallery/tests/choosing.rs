@@ -221,11 +221,11 @@ async fn a_guest_reviews_a_past_stay() {
     assert_well_formed(&form, &path);
     let csrf = form.hidden("csrf");
     let fields =
-        [("csrf", csrf.as_str()), ("rating", ""), ("text", "Calm & <b>bright</b>"), ("author", "Ada")];
+        [("csrf", csrf.as_str()), ("score", ""), ("text", "Calm & <b>bright</b>"), ("author", "Ada")];
     let wrong = browser.post(&path, &fields).await;
     assert_well_formed(&wrong, "review without a rating");
     assert!(wrong.has("Please choose a rating from 1 to 10.") && wrong.has("Calm &amp; &lt;b&gt;"));
-    let fields = [("csrf", csrf.as_str()), ("rating", "9"), ("text", "Calm"), ("author", "Ada")];
+    let fields = [("csrf", csrf.as_str()), ("score", "9"), ("text", "Calm"), ("author", "Ada")];
     let sent = browser.post(&path, &fields).await;
     assert_eq!(sent.location, format!("/bookings/{id}"), "{}", sent.body);
     assert!(browser.get(&sent.location).await.has("Thank you for your review"));

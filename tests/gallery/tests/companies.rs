@@ -59,7 +59,7 @@ async fn a_company_is_added_booked_invoiced_and_paid() {
     assert_eq!(browser.get(file).await.status, StatusCode::OK);
 
     let page = open(&mut browser, &format!("{account}/payment")).await;
-    let short = [("amount", "10"), ("method", "bank_transfer")];
+    let short = [("amount", "10"), ("payment_method", "bank_transfer")];
     let page = submit(&mut browser, &page.body, "/payment", &short).await;
     assert!(page.has("is still open"), "{}", page.body);
     let lost = [("entry_number", "1"), ("kind", "bad_debt"), ("reason", "Insolvent")];
@@ -67,15 +67,20 @@ async fn a_company_is_added_booked_invoiced_and_paid() {
     assert!(page.has("is written off") && page.has("Nothing is open."), "{}", page.body);
 
     let page = open(&mut browser, &format!("{account}/payment")).await;
-    let mut excess = vec![("amount", "5000"), ("method", "bank_transfer")];
+    let mut excess = vec![("amount", "5000"), ("payment_method", "bank_transfer")];
     let page = submit(&mut browser, &page.body, "/payment", &excess).await;
     assert!(page.has("This is more than is open."), "{}", page.body);
     excess.push(("keep_excess", "1"));
     let page = submit(&mut browser, &page.body, "/payment", &excess).await;
     assert!(page.has("stays as credit"), "{}", page.body);
     let page = open(&mut browser, &format!("{account}/refund")).await;
-    let page =
-        submit(&mut browser, &page.body, "/refund", &[("amount", "100"), ("method", "bank_transfer")]).await;
+    let page = submit(
+        &mut browser,
+        &page.body,
+        "/refund",
+        &[("amount", "100"), ("payment_method", "bank_transfer")],
+    )
+    .await;
     assert!(page.has("The refund is recorded.") && page.has("Pay out credit"), "{}", page.body);
     let page = submit(&mut browser, &page.body, "/entries", &[("reason", "Wrong company")]).await;
     assert!(page.has("The payment is reversed"), "{}", page.body);

@@ -53,7 +53,7 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     assert!(!open(&mut booker, &format!("/bookings/{}?key={key}", party.id)).await.has("Minibar"));
 
     let page = open(&mut browser, &format!("{booking}/invoice?payer=guest-2")).await;
-    let address = [("street", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
+    let address = [("address", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
     let page = submit(&mut browser, &page.body, "/invoice?payer=guest-2", &address).await;
     assert!(page.has("has been issued") && page.has(", invoiced"), "{}", page.body);
     let page = submit(&mut browser, &page.body, "/credit-note?payer=guest-2", &[]).await;
@@ -134,10 +134,15 @@ async fn an_article_is_posted_and_the_check_out_invoices_each_payer() {
     // A form that is sent twice posts once.
     site.as_administrator(CheckIn::all(party.id)).await;
     let page = open(&mut browser, &format!("{booking}?payer=guest-2")).await;
-    assert!(page.has(&format!("<button name=\"extra\" value=\"{article}\">")), "{}", page.body);
+    assert!(page.has(&format!("<button name=\"extra_id\" value=\"{article}\">")), "{}", page.body);
     for _ in 0..2 {
-        submit(&mut browser, &page.body, "/post/extra?payer=guest-2", &[("extra", &article), ("stay", "2")])
-            .await;
+        submit(
+            &mut browser,
+            &page.body,
+            "/post/extra?payer=guest-2",
+            &[("extra_id", &article), ("stay", "2")],
+        )
+        .await;
     }
     let folio = site.reservation(party.id).await.folio;
     let posted = folio.lines.iter().filter(|line| line.item.is_incidental());
@@ -212,7 +217,7 @@ async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
     let page =
         submit(&mut browser, &form, "/invoice?payer=guest-2", &[("lines", &last), ("refresh", "1")]).await;
     assert!(page.has(">€18.50</b>") && page.has("already paid: €0.00"), "{}", page.body);
-    let address = [("street", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
+    let address = [("address", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
     let page = submit(&mut browser, &page.body, "/invoice?payer=guest-2", &address).await;
     assert!(page.has("Payment for") && page.has("€18.50 due by"), "{}", page.body);
     let page = submit(

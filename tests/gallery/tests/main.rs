@@ -13,6 +13,7 @@ mod chart;
 mod chart_updates;
 mod checkout;
 mod choosing;
+mod clients;
 mod companies;
 mod country;
 mod desk_bill;

@@ -66,7 +66,7 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
 
     let page = open(&mut browser, &format!("/desk/{}/bookings/{}", party.hotel, party.id)).await;
     assert!(page.has("<option value=\"21\" selected>"), "{}", page.body);
-    let typed = [("description", "Minibar"), ("amount", "121"), ("tax", "21")];
+    let typed = [("description", "Minibar"), ("amount", "121"), ("tax_percent", "21")];
     submit(&mut browser, &page.body, "/post/charge", &typed).await;
     let tax = site.reservation(party.id).await.folio.lines.pop().unwrap().taxes.remove(0);
     assert_eq!((tax.name.as_str(), tax.kind, tax.rate), ("Standard", TaxKind::Vat, Some(rate)));

@@ -77,7 +77,7 @@ impl Partner {
     pub async fn create(server: &ApiClient, manages_hotels: bool) -> anyhow::Result<Self> {
         let mut body = json!({"name": "auberge-load", "scope": SCOPE, "grant_types": ["client_credentials"]});
         if manages_hotels {
-            (body["scope"], body["hotels"]) = (json!(format!("{SCOPE} hotel:manage")), json!(["*"]));
+            (body["scope"], body["hotel_ids"]) = (json!(format!("{SCOPE} hotel:manage")), json!(["*"]));
         }
         server.post("/v1/clients", &body).await.context("creating the partner's client")
     }
@@ -140,7 +140,7 @@ pub(super) async fn hotels(server: &ApiClient, on_sale: bool) -> anyhow::Result<
 fn line(number: usize, on_sale: bool) -> Value {
     let room_type = |room: usize| {
         json!({"name": format!("Type {room}"), "sleeps": 2, "rooms": ROOMS, "rate_plans": [{
-            "name": "Flexible", "amount": 10_000, "cancellation": {"free_until_hours": 24, "penalty_percent": 100}}]})
+            "name": "Flexible", "amount": 10_000, "cancellation": {"free_until_hours": 24, "fee_percent": 100}}]})
     };
     let off = number as f64 / 10_000.0;
     json!({

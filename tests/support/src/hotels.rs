@@ -16,8 +16,8 @@ pub fn hotel(reference: &str, name: &str, rooms: u32) -> Value {
         "taxes": [{"name": "City tax", "percent": 8, "included": false}],
         "email": "desk@hotel.example",
         "room_types": [{"name": "Double", "sleeps": 2, "rooms": rooms, "rate_plans": [
-            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 50}},
-            {"name": "Saver", "amount": 8000, "cancellation": {"free_until_hours": 8760, "penalty_percent": 100}},
+            {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "fee_percent": 50}},
+            {"name": "Saver", "amount": 8000, "cancellation": {"free_until_hours": 8760, "fee_percent": 100}},
         ]}],
     })
 }

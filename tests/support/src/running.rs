@@ -360,7 +360,7 @@ impl TestServer {
     pub async fn new_client(&self, scope: &str, hotels: &[&str]) -> (String, String) {
         let mut body = json!({"name": "Partner", "scope": scope, "grant_types": ["client_credentials"]});
         if !hotels.is_empty() {
-            body["hotels"] = json!(hotels);
+            body["hotel_ids"] = json!(hotels);
         }
         let made = self.admin().await.post("/v1/clients", &body).await.expect(200).json();
         (text(&made["client_id"]), text(&made["client_secret"]))
@@ -429,7 +429,7 @@ impl TestServer {
         let checked = self.check().await;
         assert_eq!(checked["violations"], json!([]), "{checked}");
         assert_eq!(checked["not_checked"], json!([]), "{checked}");
-        assert!(checked["groups"].as_u64() >= Some(7), "{checked}");
+        assert!(checked["checked_group_count"].as_u64() >= Some(7), "{checked}");
     }
 }
 

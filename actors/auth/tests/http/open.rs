@@ -79,8 +79,7 @@ async fn operators_create_list_and_revoke_clients() {
         assert_eq!(got.status, StatusCode::BAD_REQUEST, "{body}: {}", got.body);
         assert_eq!(got.json()["errors"][0]["pointer"], pointer, "{body}: {}", got.body);
     }
-    let body =
-        r#"{"name":"","scope":"root","redirect_uris":["http://a.example/","back"],"hotel_ids":["*","river"]}"#;
+    let body = r#"{"name":"","scope":"root","redirect_uris":["http://a.example/","back"],"hotel_ids":["*","river"]}"#;
     let got = web.as_caller(&operator(), Method::POST, "/v1/clients", body).await;
     for (pointer, code) in [
         ("/name", "missing"),

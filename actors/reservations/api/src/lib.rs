@@ -167,7 +167,7 @@ pub fn api(
     (
         offers::operations::Api(shared.clone()),
         reservation::operations::Api(shared.clone()),
-        reservation::change::Api(shared.clone()),
+        (reservation::change::Api(shared.clone()), reservation::price::Api(shared.clone())),
         reservation::confirm::Api(shared.clone()),
         reservation::find::Api(shared.clone()),
         (reservation::review::Api(shared.clone()), reservation::enquiries::Api(shared.clone())),
@@ -181,7 +181,7 @@ pub fn api(
         (front_desk::staff_bookings::Api(shared.clone()), front_desk::portal::Api(shared.clone())),
         (money::collection::Api(shared.clone()), front_desk::deadlines::Api(shared.clone())),
         (
-            money::postings::Api(shared.clone()),
+            (money::postings::Api(shared.clone()), money::payers::Api(shared.clone())),
             money::corrections::Api(shared.clone()),
             (
                 money::invoices::Api(shared.clone()),
@@ -207,6 +207,9 @@ pub fn api(
         (
             rooms::operations::Api(shared.clone()),
             rooms::tape_chart::Api(shared.clone()),
+            rooms::swap::Api(shared.clone()),
+            rooms::housekeeping::Api(shared.clone()),
+            front_desk::booking_list::Api(shared.clone()),
             blocks::Api(shared.clone()),
             books::journal::Api(shared.clone()),
             books::balances::Api(shared.clone()),
@@ -229,7 +232,7 @@ impl Shared {
     where
         M: Variant<Contract = contracts::reservations::Reservations>,
     {
-        use_cases::hotels::list_for_staff(&self.client, call, contracts::scope::HOTEL_READ, request)
+        use_cases::hotels::list_for_staff(&self.client, call, request)
             .await
             .map_err(|failure| edge::api_error(failure, problem))
     }
@@ -289,6 +292,18 @@ impl Shared {
         let may_pay = caller.has_scope(RESERVATIONS_WRITE) || caller.has_scope(PAYMENTS_WRITE);
         (may_pay && hold.booker.owner.is(caller.effective_subject()))
             .then(|| self.links.payment_page(hold.link()))
+    }
+
+    /// Minor units in the currency of a reservation.
+    async fn money(
+        &self,
+        call: &Call,
+        reservation: domain::ReservationId,
+        amount: i64,
+    ) -> Result<domain::Money, ApiError> {
+        let found =
+            self.call(&call.masked(), contracts::reservations::GetReservation { reservation }).await?;
+        Ok(domain::Money::new(amount, found.currency))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {

@@ -62,7 +62,7 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
         if rows.len() < ROWS_MAX {
             let day = books.sealing.closed_day(statistics(turn, books, &hotel, &rooms));
             books.seal_day(turn, &day);
-            let object = EventObject::BusinessDay { hotel: hotel.id, seal: day.seal };
+            let object = EventObject::BusinessDay { hotel: hotel.id, series: books.series, seal: day.seal };
             closed.push(Change { kind: EventType::BusinessDayClosed, object });
         }
     }

@@ -214,7 +214,8 @@ impl Ledger {
             }
             (_, Some(_)) => {}
         }
-        events::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
+        let change = event(turn, hotel, entry, changed_at.is_none());
+        events::publish(turn, hotel, self.now, vec![change]);
     }
 }
 
@@ -243,11 +244,13 @@ pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
     }
 }
 
-fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
+fn event(turn: &Turn<'_, Reservations>, hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
     let AccountEntry { company, currency, updated_at, .. } = *entry;
     match &entry.item {
         AccountItem::Document { document, due_on, paid, counterpart, .. } => {
             let other = counterpart.as_ref().map(|other| other.id);
+            let stored = turn.get(&crate::state::INVOICES, &document.id);
+            let is_test = stored.map_or(entry.test_bank.is_some(), |invoice| invoice.content.is_test);
             let invoice = InvoiceChange {
                 id: document.id,
                 hotel,
@@ -263,6 +266,7 @@ fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
                 folio_lines: Vec::new(),
                 cancels: entry.cancels.and(other),
                 credit_note: entry.cancelled_by.and(other),
+                is_test,
                 updated_at,
             };
             let kind = if is_new { EventType::InvoiceCreated } else { EventType::InvoiceUpdated };
@@ -286,6 +290,7 @@ fn payment_event(hotel: HotelId, entry: &AccountEntry, method: Option<HotelMetho
         amount: entry.amount.abs(),
         credit: (-entry.open()).max(0),
         invoices: entry.allocations.iter().filter_map(|one| Some(one.invoice.as_ref()?.id)).collect(),
+        is_test: entry.test_bank.is_some(),
         updated_at: entry.updated_at,
     };
     let kind = if is_new { EventType::CompanyPaymentCreated } else { EventType::CompanyPaymentUpdated };

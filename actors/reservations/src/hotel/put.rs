@@ -232,6 +232,7 @@ fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {
         times: hotel.times,
         overbooking_max: room_type.overbooking_max,
         vat_on_fees: hotel.vat_on_fees,
+        is_demo: hotel.demo,
     }
 }
 

@@ -347,6 +347,7 @@ pub(super) fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId
     let now = clock::now(turn, before.hotel);
     versions::next_version(&mut after, now);
     let of_stays = crate::events::stays::of_assignment(turn, &after, now);
+    crate::events::stays::schedule_moves(turn, None, &after);
     versions::publish(turn, Some(&before), &mut after, of_stays, now);
     turn.put(&RESERVATIONS, &after.id, &after);
 }

@@ -14,7 +14,7 @@ pub struct Review {
     /// The name of the hotel.
     pub hotel_name: String,
     /// How the guest rates the stay, from 1 to 10.
-    pub rating: u8,
+    pub score: u8,
     /// The title. Omitted if there is none.
     pub title: Option<String>,
     /// The text. Omitted if the guest only rated the stay.
@@ -64,7 +64,7 @@ impl From<search::Review> for Review {
             id: review.id.to_string(),
             hotel_id: review.hotel.to_string(),
             hotel_name: review.hotel_name,
-            rating: review.content.rating,
+            score: review.content.rating,
             title: given(review.content.title),
             text: given(review.content.text),
             author: review.content.author,

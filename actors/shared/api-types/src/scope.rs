@@ -26,6 +26,7 @@ operation_scopes!(
     PROMOTIONS_READ,
     ROOMS_READ,
     ROOMS_WRITE,
+    STAYS_READ,
     FOLIO_WRITE,
     DESK_WRITE,
     BILLING_WRITE,

@@ -22,7 +22,8 @@ pub mod ui;
 pub mod users;
 
 pub use managed::{
-    ALL_HOTELS, HotelRole, common_hotels, hotels_of, may_at_all_hotels, role_at, staff_may, staff_roles,
+    ALL_HOTELS, HotelRole, common_hotels, hotels_of, may_at_all_hotels, names_all_hotels, role_at, staff_may,
+    staff_roles,
 };
 
 /// The longest name of a user or a guest, in characters.

@@ -39,8 +39,9 @@ scopes! {
     PROMOTIONS_READ = "promotions:read", "See promotion codes";
     ROOMS_READ = "rooms:read", "See numbered rooms and their condition, without guests";
     ROOMS_WRITE = "rooms:write", "Set the condition of rooms", includes ROOMS_READ;
+    STAYS_READ = "stays:read", "See which stay has which room and when, without guests and amounts";
     FOLIO_WRITE = "folio:write", "See the names and rooms of guests in the house, post charges to them, and reverse your own";
-    DESK_WRITE = "desk:write", "Book for guests, change and cancel their bookings, check them in and out, and assign rooms", includes RESERVATIONS_READ ROOMS_READ FOLIO_WRITE;
+    DESK_WRITE = "desk:write", "Book for guests, change and cancel their bookings, check them in and out, and assign rooms", includes RESERVATIONS_READ ROOMS_READ STAYS_READ FOLIO_WRITE;
     BILLING_WRITE = "billing:write", "Request and record payments, charge saved cards, and issue invoices and credit notes",
         includes RESERVATIONS_READ PAYMENTS_READ INVOICES_READ;
     REFUNDS_WRITE = "refunds:write", "Refund payments, give discounts and waive fees. The desk needs it for every action that gives money back",
@@ -60,8 +61,8 @@ scopes! {
     HOTEL_MANAGE = "hotel:manage", "Run the named hotels, except their staff and bank details",
         includes HOTEL_WRITE RATES_WRITE ROOMS_WRITE DESK_WRITE BILLING_WRITE REFUNDS_WRITE BOOKS_READ CHANNEL_WRITE FEEDS_WRITE
             CONNECTIONS_WRITE EXPORTS_READ IMPORTS_WRITE PRIVACY_WRITE;
-    STAFF_READ = "staff:read", "See the staff, open invitations, and the hotel's security log";
-    STAFF_WRITE = "staff:write", "Invite and remove staff, and change roles", includes STAFF_READ;
+    STAFF_READ = "staff:read", "See the staff, open invitations, the hotel's clients, and its security log";
+    STAFF_WRITE = "staff:write", "Invite and remove staff, change roles, and create and revoke the hotel's clients", includes STAFF_READ;
     BANK_DETAILS_WRITE = "bank_details:write", "See and change the hotel's Stripe account. Together with `hotel:write`, change the IBAN \
         and BIC on invoices";
 
@@ -110,6 +111,7 @@ pub const ANY_OF_HOTEL: protocol::Access = any_of!(
     RATES_READ,
     PROMOTIONS_READ,
     ROOMS_READ,
+    STAYS_READ,
     RESERVATIONS_READ,
     INVOICES_READ,
     REPORTS_READ,

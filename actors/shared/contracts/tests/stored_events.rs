@@ -44,6 +44,7 @@ fn changes() -> Vec<Change> {
             payment_requested: None,
             room_types: Vec::new(),
             stays: Vec::new(),
+            is_test: true,
         })),
         EventObject::Payment(Box::new(PaymentChange {
             id: payment,
@@ -120,7 +121,7 @@ fn commands() -> Vec<Command> {
         enabled: Some(false),
     };
     vec![
-        Publish { changes: changes(), at: Timestamp(17) }.into(),
+        Publish { changes: changes(), at: Timestamp(17), is_test: true }.into(),
         CreateEndpoint {
             url: "https://a.example".into(),
             email: "a@b.example".into(),

@@ -94,7 +94,7 @@ fn details(name: &str, stars: u8) -> RoomDetails {
 /// The rate plans of a hotel, the same for all its room types.
 struct RatePlans {
     free_until_hours: u32,
-    penalty_percent: u8,
+    fee_percent: u8,
     saver: bool,
     breakfast: bool,
 }
@@ -103,14 +103,14 @@ impl RatePlans {
     fn generate(random: &mut Random) -> Self {
         Self {
             free_until_hours: [24, 24, 48, 48, 72, 168][random.below(6)],
-            penalty_percent: [50, 80, 90, 100, 100][random.below(5)],
+            fee_percent: [50, 80, 90, 100, 100][random.below(5)],
             saver: random.percent(75),
             breakfast: random.percent(60),
         }
     }
 
     fn of(&self, room: RoomTypeId, dollars: f64, sleeps: u8, stars: u8, country: &Country) -> Vec<RatePlan> {
-        let flexible = Cancellation::new(Some(self.free_until_hours), self.penalty_percent);
+        let flexible = Cancellation::new(Some(self.free_until_hours), self.fee_percent);
         let never = Cancellation::new(None, 100);
         let meal = f64::from(sleeps)
             * (4.0 + 3.0 * f64::from(stars))

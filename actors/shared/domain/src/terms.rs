@@ -46,8 +46,8 @@ impl Cancellation {
     pub const STEPS_MAX: usize = 5;
 
     /// With one fee, in percent.
-    pub const fn new(free_until_hours: Option<u32>, penalty_percent: u8) -> Self {
-        Self { free_until_hours, penalty: Penalty::Percent(penalty_percent), steps: Vec::new() }
+    pub const fn new(free_until_hours: Option<u32>, fee_percent: u8) -> Self {
+        Self { free_until_hours, penalty: Penalty::Percent(fee_percent), steps: Vec::new() }
     }
 }
 

@@ -9,6 +9,7 @@ pub mod booking;
 pub mod books;
 pub mod changes;
 pub mod channel_rates;
+pub mod clients;
 pub mod confirmation;
 pub mod congestion;
 pub mod connection;

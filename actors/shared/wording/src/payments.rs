@@ -27,7 +27,7 @@ impl Coded for Refusal {
             Self::NotVoidable => Code::new("refused-not-voidable"),
             Self::MoreThanCredit { credit } => code!(locale, "refused-more-than-credit", credit),
             Self::NoReceipt => Code::new("refused-no-receipt"),
-            Self::NoSuchCreditNote => Code::new("refused-no-such-credit-note"),
+            Self::NoSuchRefundReceipt => Code::new("refused-no-such-refund-receipt"),
             Self::NoSuchRefund => Code::new("refused-no-such-refund"),
             Self::RefundNotFailed => Code::new("refused-refund-not-failed"),
             Self::TooManyCards { .. } => Code::new("refused-too-many-cards"),

@@ -13,6 +13,7 @@ mod cash;
 mod channels;
 mod chart;
 mod chart_cells;
+mod clients;
 mod clock;
 mod closures;
 mod companies;
@@ -162,6 +163,8 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/stripe", get(stripe::show).post(stripe::show))
         .at("/desk/:hotel/stripe/remove", post(stripe::remove))
         .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::show))
+        .at("/desk/:hotel/clients", get(clients::show).post(clients::show))
+        .at("/desk/:hotel/clients/revoke", post(clients::revoke))
         .at("/desk/:hotel/security", get(security::show))
         .at("/desk/:hotel/staff", get(staff::show).post(staff::show))
         .at("/desk/:hotel/staff/remove", post(staff::remove))

@@ -231,12 +231,12 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         let path = format!("receipt.pdf{query}{}number={number}", if query.is_empty() { '?' } else { '&' });
         files.push(FileLink { path, icon: "sum", label: format!("{label} {number}") });
     }
-    let mut credit_notes: Vec<_> =
-        payments.iter().flat_map(|payment| &payment.credit_notes).map(|note| &note.number).collect();
-    credit_notes.sort();
-    for number in credit_notes {
+    let mut refund_receipts: Vec<_> =
+        payments.iter().flat_map(|payment| &payment.refund_receipts).map(|note| &note.number).collect();
+    refund_receipts.sort();
+    for number in refund_receipts {
         let label = text!(locale, "booking-refund-receipt-file", number = number);
-        files.push(file(&format!("credit-notes/{number}.pdf"), "sum", label));
+        files.push(file(&format!("refund-receipts/{number}.pdf"), "sum", label));
     }
     for invoiced in
         reservation.billing.invoices.iter().filter(|one| reservation.payer_of_invoice(one) == Payer::Booker)

@@ -1,6 +1,6 @@
 //! Files of a booking: confirmation, receipt, calendar file and QR code.
 
-use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment, Receipt};
+use contracts::payments::{GetReceipt, GetRefundReceipt, ListReservationPayments, Payment, Receipt};
 use contracts::pdf;
 use contracts::reservations::GetReservationByLink;
 use guest_texts::GuestFile;
@@ -47,17 +47,17 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
 
 /// A refund receipt of one of the booking's payments.
 #[handler]
-pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+pub(super) async fn refund_receipt(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let number: String = context.file_param("document", ".pdf")?;
     let opened = lookup::booking(&mut context, &fields).await?;
     let client = context.client();
     let reservation = opened.reservation.id;
     let payments = client.call(&opened.call, ListReservationPayments { reservation }).await?;
-    let has_note = |payment: &&Payment| payment.credit_notes.iter().any(|note| note.number == number);
+    let has_note = |payment: &&Payment| payment.refund_receipts.iter().any(|note| note.number == number);
     let payment = payments.iter().find(has_note).ok_or(PageError::NotFound)?.id;
-    let request = GetCreditNote { payment, number: number.clone() };
+    let request = GetRefundReceipt { payment, number: number.clone() };
     let note = client.call(&opened.call, request).await?;
-    let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note).await?;
+    let bytes = rendered(&context, &opened, pdf::REFUND_RECEIPT, &note).await?;
     Ok(inline_pdf(File { name: GuestFile::RefundReceipt.name(context.locale, &number), bytes }))
 }
 

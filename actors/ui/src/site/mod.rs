@@ -109,7 +109,7 @@ pub(crate) fn routes(
         .at("/bookings/:reservation/invoices/:document", get(files::invoice))
         .at("/bookings/:reservation/invoice-address", get(invoice_address::page).post(invoice_address::page))
         .at("/bookings/:reservation/check-in", get(check_in::page).post(check_in::page))
-        .at("/bookings/:reservation/credit-notes/:document", get(files::credit_note))
+        .at("/bookings/:reservation/refund-receipts/:document", get(files::refund_receipt))
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))
         .at("/bookings/:reservation/qr.svg", get(files::qr))
         .at("/b/:reservation/:tag", get(booking::short))

@@ -60,12 +60,12 @@ struct Stored {
     total: Money,
     payable: Money,
     refundable: Money,
-    penalty: Option<Money>,
+    fee: Option<Money>,
 }
 
 impl From<Changed> for Change {
     fn from(Changed { change }: Changed) -> Self {
-        let fee = change.penalty.unwrap_or(Money { amount: 0, ..change.total.clone() });
+        let fee = change.fee.unwrap_or(Money { amount: 0, ..change.total.clone() });
         let [total, fee, refund, payable] =
             [change.total, fee, change.refundable, change.payable].map(|money| money.text());
         let next_step = match change.status.as_str() {

@@ -45,11 +45,11 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
     let in_steps = Cancellation { free_until_hours: Some(120), penalty: Penalty::Nights(1), steps };
     let room_type = |name: &str, sleeps, amount: i64, rng: &mut Rng| {
         let room = RoomTypeId::of_name(id, name);
-        let plan = |name: &str, amount, free_until_hours, penalty_percent, active| RatePlan {
+        let plan = |name: &str, amount, free_until_hours, fee_percent, active| RatePlan {
             id: RatePlanId::of_name(room, name),
             name: name.into(),
             amount,
-            cancellation: Cancellation::new(free_until_hours, penalty_percent),
+            cancellation: Cancellation::new(free_until_hours, fee_percent),
             active,
             reference: None,
             meal_plan: None,

@@ -29,6 +29,9 @@ struct CompanyBody {
     hotel_id: HotelId,
     #[input(flatten)]
     details: CompanyDetails,
+    /// When its details were last changed.
+    #[input(domain::input::Instant, read_only)]
+    updated_at: protocol::Timestamp,
 }
 
 /// The company of a reservation.
@@ -41,7 +44,12 @@ struct ReservationCompanyCreate {
 }
 
 fn body(company: Company) -> Schema<CompanyBody> {
-    Schema(CompanyBody { id: company.id, hotel_id: company.hotel, details: company.details })
+    Schema(CompanyBody {
+        id: company.id,
+        hotel_id: company.hotel,
+        details: company.details,
+        updated_at: company.updated_at,
+    })
 }
 
 fn with_etag(company: Company) -> WithETag<Schema<CompanyBody>> {
@@ -77,10 +85,13 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
+        /// Only if changed at or after this instant
+        updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<CompanyBody>>>, ApiError> {
-        let found = self.0.call(&caller.call(), ListCompanies { hotel: id_in_path(&hotel_id)? }).await?;
+        let mut found = self.0.call(&caller.call(), ListCompanies { hotel: id_in_path(&hotel_id)? }).await?;
+        found.retain(|company| updated_since.0.is_none_or(|since| company.updated_at >= since.into()));
         Ok(Json(paging.page(&self.0.cursors, limit.0, found, |company| company.id)?.map(body)))
     }
 

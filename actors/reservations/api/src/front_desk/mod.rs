@@ -1,6 +1,6 @@
 //! The work of staff with guests: their bookings, their arrival and departure, and their records.
 
-mod booking_list;
+pub(super) mod booking_list;
 pub(super) mod check_in_out;
 pub(super) mod deadlines;
 pub(super) mod guests;

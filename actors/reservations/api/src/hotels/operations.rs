@@ -1,7 +1,9 @@
 //! Operations on hotels and their room types, for staff.
 
 use api_types::{Creation, Members, Schema, Update, scope};
-use contracts::reservations::{GetManagedHotel, GetTaxProgress, ListManagedHotels, ManagedHotel, Refusal};
+use contracts::reservations::{
+    GetManagedHotel, GetTaxProgress, ListHotelSummaries, ListManagedHotels, ManagedHotel, Refusal,
+};
 use domain::HotelId;
 use domain::input::{HotelInput, RoomTypeInput};
 use edge::{
@@ -18,6 +20,7 @@ use use_cases::hotels::{self, Edit, Rejected};
 use super::entries::{Entries, Entry};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
+use super::summary::HotelSummaryResponse;
 use super::tax_change::{TaxChange, TaxChangePreview};
 use super::warnings::{self, HotelWarning};
 use crate::{Shared, Tag, expected_version, problem};
@@ -78,45 +81,48 @@ impl Api {
         Ok(Created::new(format!("/v1/hotels/{}", created.hotel.id), created.version.into(), created.into()))
     }
 
-    /// List the hotels that you manage
+    /// List your hotels
     ///
-    /// Sorted by id, including those that cannot be booked.
+    /// Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked. Their settings are
+    /// in `getHotel`.
     #[oai(path = "/hotels", method = "get", operation_id = "listHotels")]
     async fn list(
         &self,
-        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::PROMOTIONS_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::STAYS_READ",
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::FOLIO_WRITE",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::REPORTS_READ",
+            scope = "scope::FEEDS_READ",
+            scope = "scope::IMPORTS_WRITE",
+            scope = "scope::PRIVACY_WRITE",
+            scope = "scope::STAFF_READ",
+            scope = "scope::BANK_DETAILS_WRITE"
+        )]
+        caller: SignedIn,
         /// Only if changed at or after this instant.
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<Json<Page<HotelResponse>>, ApiError> {
+    ) -> Result<Json<Page<HotelSummaryResponse>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
-        let operation = ("listHotels", updated_since);
+        let list = ("listHotels", updated_since);
         let cursors = self.0.cursors.of(&caller);
-        let after = cursors.decode::<HotelId>(&operation, cursor.0)?;
-        // With a filter, larger pages need fewer calls. One more hotel shows whether there is a next page.
-        let size = 1 + if updated_since.is_some() { usize::from(Limit::MAX) } else { limit.0.get() };
-        let call = &caller.call();
-        let missing = &group::Missing::default();
-        let read = |after: Option<HotelId>| async move {
-            let request = ListManagedHotels { after, limit: u32::try_from(size).unwrap_or(101) };
-            let pages = self.0.list_for_staff(call, request).await?;
-            // Each hotel is in one shard, so there are no duplicates.
-            let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
-            found.sort_by_key(|managed| managed.hotel.id);
-            found.truncate(size);
-            let more = found.len() == size;
-            Ok::<_, ApiError>((found, more))
-        };
-        let matches = |managed: &ManagedHotel| updated_since.is_none_or(|since| managed.updated_at >= since);
-        let found = edge::read_matching(limit.0.get(), after, |managed| managed.hotel.id, matches, read);
-        let (found, next) = found.await?;
-        let next_cursor = next.map(|next| cursors.encode(&operation, &next));
-        Ok(Json(Page {
-            items: found.into_iter().map(Into::into).collect(),
-            next_cursor,
-            unreachable: missing.groups(),
-        }))
+        let after = cursors.decode::<HotelId>(&list, cursor.0)?;
+        let request = ListHotelSummaries { after, updated_since, limit: limit.0.get() as u32 + 1 };
+        let missing = group::Missing::default();
+        let pages = self.0.list_for_staff(&caller.call(), request).await?;
+        // Each hotel is in one shard, so there are no duplicates.
+        let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
+        found.sort_by_key(|hotel| hotel.id);
+        let page = cursors.page(found, limit.0, &list, |hotel| hotel.id).map(HotelSummaryResponse::from);
+        Ok(Json(Page { unreachable: missing.groups(), ..page }))
     }
 
     /// Import hotels

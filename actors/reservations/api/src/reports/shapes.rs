@@ -211,7 +211,7 @@ struct ReportTouristTax {
 #[derive(Debug, Object)]
 struct ReportPayments {
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-    paid_by: String,
+    payment_method: String,
     /// The sum of the payments, in minor units.
     received_amount: i64,
     /// The sum of the refunds, in minor units.
@@ -266,7 +266,7 @@ impl ReportPeriod {
             amount: tax.amount,
         };
         let payments = |sums: &PaymentFigures| ReportPayments {
-            paid_by: sums.method.as_str().to_owned(),
+            payment_method: sums.method.as_str().to_owned(),
             received_amount: sums.received,
             refunded_amount: sums.refunded,
         };

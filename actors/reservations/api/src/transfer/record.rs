@@ -104,7 +104,7 @@ struct RecordExtra {
 struct RecordReview {
     /// From 1 to 10.
     #[oai(validator(minimum(value = "1"), maximum(value = "10")))]
-    rating: u8,
+    score: u8,
     /// Empty if there is none.
     #[oai(validator(max_length = 100))]
     title: String,
@@ -251,7 +251,7 @@ struct RecordPayment {
     date: edge::Date,
     /// As in reports.
     #[oai(validator(max_length = 40))]
-    method: String,
+    payment_method: String,
     /// Negative for a refund.
     #[oai(validator(minimum(value = "-1000000000000"), maximum(value = "1000000000000")))]
     amount: i64,

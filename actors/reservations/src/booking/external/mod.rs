@@ -296,7 +296,8 @@ impl<'a> Recorder<'a> {
         };
         let id = ReservationId(turn.fresh_id(self.hotel.id.slot()));
         let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None, stay: None };
-        let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
+        let mut held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
+        held.origin.is_demo = self.hotel.demo;
         // Saving increments the version to 1.
         let mut reservation = Reservation { version: 0, state: State::Confirmed, ..held };
         reservation.origin.source = external.source.clone();

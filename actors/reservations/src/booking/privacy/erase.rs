@@ -335,6 +335,8 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
             return;
         }
         Reply::Done(())
+        | Reply::CalendarOutcome(_)
+        | Reply::NoteIndex(_)
         | Reply::RoomingList(_)
         | Reply::AccountEntry(_)
         | Reply::CashEntry(_)

@@ -67,6 +67,7 @@ pub(crate) fn hold_for(
     super::promotions::require_uses(turn, quote, None)?;
     pick_up::check_code(turn, quote)?;
     let agreement = super::company::Agreement::of(turn, quote)?;
+    let mut is_demo = false;
     let mut inventory = Vec::new();
     let mut first_sold = quote.stay.check_in();
     for part in quote.parts() {
@@ -84,6 +85,7 @@ pub(crate) fn hold_for(
         BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff)
             .with_late_entries(is_staff && matches!(owner, Owner::Hotel(_)))
             .check(stay)?;
+        is_demo = facts.is_demo;
         // A guest who has slept here is a fact, so a night that is over needs no free room.
         first_sold = first_sold.max(facts.times.business_date(&zone, now));
         if quote.block.is_some() {
@@ -113,6 +115,7 @@ pub(crate) fn hold_for(
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
     reservation.booker.network = network;
     reservation.origin.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
+    reservation.origin.is_demo = is_demo;
     if let Some(agreement) = agreement {
         agreement.store_in(&mut reservation);
     }

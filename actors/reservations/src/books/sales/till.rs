@@ -47,7 +47,7 @@ pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordSale) -> 
         sale.rounding = hotel.in_cash(sale.total()) - sale.total();
     }
     books.store_sale(turn, &sale, Dated::from([(date, figures(&sale, Subject::Sale))]), Entering::Posted);
-    publish(turn, EventType::SaleCreated, &sale, (at, date));
+    publish(turn, EventType::SaleCreated, books.series, &sale, (at, date));
     Ok(sale)
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn reverse(turn: &mut Turn<'_, Reservations>, request: &ReverseSale) 
     sale.reversal = Some(SaleReversal { at, date, by, reason: request.reason.trim().to_owned() });
     let reversed = Dated::from([(date, figures(&sale, Subject::SaleReversal))]);
     books.store_sale(turn, &sale, reversed, Entering::Posted);
-    publish(turn, EventType::SaleReversed, &sale, (at, date));
+    publish(turn, EventType::SaleReversed, books.series, &sale, (at, date));
     money_log::audit(
         turn,
         SecurityKind::SaleReversed,
@@ -126,9 +126,15 @@ fn price(hotel: &Hotel, line: NewSaleLine, date: Date) -> Option<SaleLine> {
     })
 }
 
-fn publish(turn: &mut Turn<'_, Reservations>, kind: EventType, sale: &Sale, (at, date): (Timestamp, Date)) {
+fn publish(
+    turn: &mut Turn<'_, Reservations>,
+    kind: EventType,
+    series: u32,
+    sale: &Sale,
+    (at, date): (Timestamp, Date),
+) {
     let paid = Money::new(sale.paid(), sale.currency);
-    let object =
-        EventObject::Sale { hotel: sale.hotel, number: sale.number, date, paid, method: sale.method };
+    let Sale { hotel, number, method, is_test, .. } = *sale;
+    let object = EventObject::Sale { hotel, series, number, date, paid, method, is_test };
     events::publish(turn, sale.hotel, at, vec![Change { kind, object }]);
 }

@@ -227,6 +227,17 @@ pub enum FoundStays {
     ForDesk(Vec<ListedStay>),
 }
 
+/// Lists the stays that are in house, and the expected ones with a door for a night that is not over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<crate::events::StayProgress>,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(STAYS_READ, RESERVATIONS_READ),
+)]
+pub struct ListDoorAccess {
+    pub hotel: HotelId,
+}
+
 /// Reads the reservations with a [payment request](Reservation::payment_request), by check-in date, on one page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]

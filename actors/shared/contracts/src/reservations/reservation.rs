@@ -74,6 +74,7 @@ impl Reservation {
             portal: None,
             block: quote.block,
             test_bank: None,
+            is_demo: false,
             is_discarded: false,
         };
         let booker = Booker {

@@ -66,7 +66,7 @@ struct PaymentRow {
     /// The address of the booking's files.
     files: String,
     receipt: Option<String>,
-    credit_notes: Vec<String>,
+    refund_receipts: Vec<String>,
     refunds: Vec<RefundRow>,
     disputes: Vec<DisputeRow>,
     is_at_hotel: bool,
@@ -224,7 +224,7 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         status: (text!(locale, word), pill),
         files: format!("/bookings/{}", reservation.id),
         receipt: payment.receipt_number.clone(),
-        credit_notes: payment.credit_notes.iter().map(|note| note.number.clone()).collect(),
+        refund_receipts: payment.refund_receipts.iter().map(|note| note.number.clone()).collect(),
         refunds: payment.refunds.iter().map(refund_row).collect(),
         disputes: payment.disputes.iter().map(dispute_row).collect(),
         is_at_hotel: payment.hotel_method.is_some(),

@@ -43,7 +43,7 @@ struct Settlement {
     refund: RefundId,
     #[input(Text<0, 20>, default)]
     method: String,
-    #[input(Text<0, 200>, default)]
+    #[input(Text<0, REASON_CHARS_MAX>, default)]
     note: String,
 }
 

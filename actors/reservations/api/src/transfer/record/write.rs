@@ -208,7 +208,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     };
     Some(RecordPayment {
         date: api_types::date(line.date),
-        method: kind.as_str().to_owned(),
+        payment_method: kind.as_str().to_owned(),
         amount: -line.amount,
     })
 }
@@ -257,7 +257,7 @@ fn extra(booked: BookedExtra, numbers: &[u16]) -> Option<RecordExtra> {
 impl From<Review> for RecordReview {
     fn from(Review { content, written_at, .. }: Review) -> Self {
         let ReviewText { rating, title, text, author } = content;
-        Self { rating, title, text, author, written_at: written_at.into() }
+        Self { score: rating, title, text, author, written_at: written_at.into() }
     }
 }
 
