@@ -9,60 +9,129 @@ import (
 	"time"
 )
 
-// apiVersion is the version of the API that this package was made for. Newer servers behave as in this version.
-const apiVersion = "2026-12-19"
-
 type groups struct {
-	AuthorizedApps   *AuthorizedAppsAPI
-	Cities           *CitiesAPI
-	Clients          *ClientsAPI
-	Cluster          *ClusterAPI
-	Destinations     *DestinationsAPI
-	Documents        *DocumentsAPI
-	Events           *EventsAPI
-	Findings         *FindingsAPI
-	Hotels           *HotelsAPI
-	Invoices         *InvoicesAPI
-	PaymentSettings  *PaymentSettingsAPI
-	Payments         *PaymentsAPI
-	Privacy          *PrivacyAPI
-	Properties       *PropertiesAPI
-	Reservations     *ReservationsAPI
-	Reviews          *ReviewsAPI
-	SecurityLog      *SecurityLogAPI
-	Sessions         *SessionsAPI
-	SigningKeys      *SigningKeysAPI
-	Templates        *TemplatesAPI
-	TestClocks       *TestClocksAPI
-	Users            *UsersAPI
-	WebhookEndpoints *WebhookEndpointsAPI
+	AuthorizedApps      *AuthorizedAppsAPI
+	Backups             *BackupsAPI
+	Blocks              *BlocksAPI
+	Books               *BooksAPI
+	CalendarFeeds       *CalendarFeedsAPI
+	Calendars           *CalendarsAPI
+	CashBook            *CashBookAPI
+	ChannelConnections  *ChannelConnectionsAPI
+	ChannelMessages     *ChannelMessagesAPI
+	ChannelReservations *ChannelReservationsAPI
+	Cities              *CitiesAPI
+	Clients             *ClientsAPI
+	Cluster             *ClusterAPI
+	Companies           *CompaniesAPI
+	Destinations        *DestinationsAPI
+	Documents           *DocumentsAPI
+	DoorAccess          *DoorAccessAPI
+	Enquiries           *EnquiriesAPI
+	Events              *EventsAPI
+	Exports             *ExportsAPI
+	Extras              *ExtrasAPI
+	Findings            *FindingsAPI
+	Folios              *FoliosAPI
+	FrontDesk           *FrontDeskAPI
+	Groups              *GroupsAPI
+	Guests              *GuestsAPI
+	Hotels              *HotelsAPI
+	Housekeeping        *HousekeepingAPI
+	Invoices            *InvoicesAPI
+	Moves               *MovesAPI
+	Nodes               *NodesAPI
+	Offers              *OffersAPI
+	PaymentSettings     *PaymentSettingsAPI
+	Payments            *PaymentsAPI
+	Photos              *PhotosAPI
+	Privacy             *PrivacyAPI
+	PromotionCodes      *PromotionCodesAPI
+	RatePlans           *RatePlansAPI
+	Refunds             *RefundsAPI
+	Reports             *ReportsAPI
+	ReservationMessages *ReservationMessagesAPI
+	ReservationNotes    *ReservationNotesAPI
+	Reservations        *ReservationsAPI
+	Reviews             *ReviewsAPI
+	RoomTypes           *RoomTypesAPI
+	Rooms               *RoomsAPI
+	Sales               *SalesAPI
+	Search              *SearchAPI
+	SecurityLog         *SecurityLogAPI
+	Sessions            *SessionsAPI
+	SigningKeys         *SigningKeysAPI
+	Staff               *StaffAPI
+	Stays               *StaysAPI
+	StripeAccounts      *StripeAccountsAPI
+	Templates           *TemplatesAPI
+	TestClocks          *TestClocksAPI
+	Upgrades            *UpgradesAPI
+	Users               *UsersAPI
+	WebhookEndpoints    *WebhookEndpointsAPI
 }
 
 func newGroups(client *Client) groups {
 	return groups{
-		AuthorizedApps:   &AuthorizedAppsAPI{client},
-		Cities:           &CitiesAPI{client},
-		Clients:          &ClientsAPI{client},
-		Cluster:          &ClusterAPI{client},
-		Destinations:     &DestinationsAPI{client},
-		Documents:        &DocumentsAPI{client},
-		Events:           &EventsAPI{client},
-		Findings:         &FindingsAPI{client},
-		Hotels:           &HotelsAPI{client},
-		Invoices:         &InvoicesAPI{client},
-		PaymentSettings:  &PaymentSettingsAPI{client},
-		Payments:         &PaymentsAPI{client},
-		Privacy:          &PrivacyAPI{client},
-		Properties:       &PropertiesAPI{client},
-		Reservations:     &ReservationsAPI{client},
-		Reviews:          &ReviewsAPI{client},
-		SecurityLog:      &SecurityLogAPI{client},
-		Sessions:         &SessionsAPI{client},
-		SigningKeys:      &SigningKeysAPI{client},
-		Templates:        &TemplatesAPI{client},
-		TestClocks:       &TestClocksAPI{client},
-		Users:            &UsersAPI{client},
-		WebhookEndpoints: &WebhookEndpointsAPI{client},
+		AuthorizedApps:      &AuthorizedAppsAPI{client},
+		Backups:             &BackupsAPI{client},
+		Blocks:              &BlocksAPI{client},
+		Books:               &BooksAPI{client},
+		CalendarFeeds:       &CalendarFeedsAPI{client},
+		Calendars:           &CalendarsAPI{client},
+		CashBook:            &CashBookAPI{client},
+		ChannelConnections:  &ChannelConnectionsAPI{client},
+		ChannelMessages:     &ChannelMessagesAPI{client},
+		ChannelReservations: &ChannelReservationsAPI{client},
+		Cities:              &CitiesAPI{client},
+		Clients:             &ClientsAPI{client},
+		Cluster:             &ClusterAPI{client},
+		Companies:           &CompaniesAPI{client},
+		Destinations:        &DestinationsAPI{client},
+		Documents:           &DocumentsAPI{client},
+		DoorAccess:          &DoorAccessAPI{client},
+		Enquiries:           &EnquiriesAPI{client},
+		Events:              &EventsAPI{client},
+		Exports:             &ExportsAPI{client},
+		Extras:              &ExtrasAPI{client},
+		Findings:            &FindingsAPI{client},
+		Folios:              &FoliosAPI{client},
+		FrontDesk:           &FrontDeskAPI{client},
+		Groups:              &GroupsAPI{client},
+		Guests:              &GuestsAPI{client},
+		Hotels:              &HotelsAPI{client},
+		Housekeeping:        &HousekeepingAPI{client},
+		Invoices:            &InvoicesAPI{client},
+		Moves:               &MovesAPI{client},
+		Nodes:               &NodesAPI{client},
+		Offers:              &OffersAPI{client},
+		PaymentSettings:     &PaymentSettingsAPI{client},
+		Payments:            &PaymentsAPI{client},
+		Photos:              &PhotosAPI{client},
+		Privacy:             &PrivacyAPI{client},
+		PromotionCodes:      &PromotionCodesAPI{client},
+		RatePlans:           &RatePlansAPI{client},
+		Refunds:             &RefundsAPI{client},
+		Reports:             &ReportsAPI{client},
+		ReservationMessages: &ReservationMessagesAPI{client},
+		ReservationNotes:    &ReservationNotesAPI{client},
+		Reservations:        &ReservationsAPI{client},
+		Reviews:             &ReviewsAPI{client},
+		RoomTypes:           &RoomTypesAPI{client},
+		Rooms:               &RoomsAPI{client},
+		Sales:               &SalesAPI{client},
+		Search:              &SearchAPI{client},
+		SecurityLog:         &SecurityLogAPI{client},
+		Sessions:            &SessionsAPI{client},
+		SigningKeys:         &SigningKeysAPI{client},
+		Staff:               &StaffAPI{client},
+		Stays:               &StaysAPI{client},
+		StripeAccounts:      &StripeAccountsAPI{client},
+		Templates:           &TemplatesAPI{client},
+		TestClocks:          &TestClocksAPI{client},
+		Upgrades:            &UpgradesAPI{client},
+		Users:               &UsersAPI{client},
+		WebhookEndpoints:    &WebhookEndpointsAPI{client},
 	}
 }
 
@@ -126,6 +195,1586 @@ func (group *AuthorizedAppsAPI) Revoke(ctx context.Context, clientID string, opt
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/authorized-apps/{client_id}", clientID),
+	}, options)
+}
+
+// BackupsAPI has the operations of this group.
+type BackupsAPI struct{ client *Client }
+
+// Create: Create a backup.
+//
+// One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in
+// the background, one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of
+// `cluster.key` elsewhere.
+//
+// Scope: `cluster:manage`.
+func (group *BackupsAPI) Create(ctx context.Context, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/backups"),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Delete a backup.
+//
+// Its file is deleted from the disk of its node.
+//
+// Scope: `cluster:manage`.
+func (group *BackupsAPI) Delete(ctx context.Context, backupID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
+	}, options)
+}
+
+// Download: Download a backup.
+//
+// `auberge restore` restores the file, with the cluster key.
+//
+// Scope: `cluster:manage`.
+func (group *BackupsAPI) Download(ctx context.Context, backupID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups/{backup_id}/archive", backupID),
+	}, options)
+}
+
+// Get: Get a backup.
+//
+// Any node has the state of it, as long as the node that made it can be reached.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *BackupsAPI) Get(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
+	}, options)
+}
+
+// ListBackupsParams are the parameters of Backups.List.
+type ListBackupsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBackupsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List backups.
+//
+// Those of all nodes that can be reached, newest first.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *BackupsAPI) List(ctx context.Context, params *ListBackupsParams, options ...Option) (*BackupPage, error) {
+	return send[BackupPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *BackupsAPI) ListAll(ctx context.Context, params *ListBackupsParams, options ...Option) *Iterator[Backup] {
+	var next ListBackupsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Backup]{next: func(cursor string) (*page[Backup], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Backup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Verify: Verify a backup.
+//
+// Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its
+// state is no longer `verifying`.
+//
+// Scope: `cluster:manage`.
+func (group *BackupsAPI) Verify(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/backups/{backup_id}/verify", backupID),
+		keyed:  true,
+	}, options)
+}
+
+// BlocksAPI has the operations of this group.
+type BlocksAPI struct{ client *Client }
+
+// Create: Create a block.
+//
+// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the
+// `night` with too few. To book one of them, list the hotel's offers with `block_id`, or with the block's
+// `promo_code`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *BlocksAPI) Create(ctx context.Context, hotelID string, body *BlockCreate, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/blocks", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a block.
+//
+// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not
+// change.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *BlocksAPI) Get(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}", hotelID, blockID),
+	}, options)
+}
+
+// GetExposure: Get the exposure of a block's organiser.
+//
+// The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0
+// without an organiser.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *BlocksAPI) GetExposure(ctx context.Context, hotelID string, blockID string, options ...Option) (*BlockExposure, error) {
+	return send[BlockExposure](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}/exposure", hotelID, blockID),
+	}, options)
+}
+
+// ImportRoomingListParams are the parameters of Blocks.ImportRoomingList.
+type ImportRoomingListParams struct {
+	// If true, nothing changes: the response is the result that the list would have
+	DryRun *bool
+}
+
+func (params *ImportRoomingListParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// ImportRoomingList: Book a rooming list.
+//
+// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
+// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
+// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
+// their confirmation. A list with an error changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *BlocksAPI) ImportRoomingList(ctx context.Context, hotelID string, blockID string, body *RoomingList, params *ImportRoomingListParams, options ...Option) (*RoomingListResult, error) {
+	return send[RoomingListResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}/rooming-list", hotelID, blockID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ListBlocksParams are the parameters of Blocks.List.
+type ListBlocksParams struct {
+	// Only those whose last night is this one or a later one
+	From string
+	// Only those whose first night is this one or an earlier one
+	To string
+	// Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBlocksParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the blocks of a hotel.
+//
+// By their last check-out, also those that are released or cancelled.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *BlocksAPI) List(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) (*BlockPage, error) {
+	return send[BlockPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/blocks", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *BlocksAPI) ListAll(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) *Iterator[Block] {
+	var next ListBlocksParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Block]{next: func(cursor string) (*page[Block], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Block]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListBlockReservationsParams are the parameters of Blocks.ListReservations.
+type ListBlockReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBlockReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListReservations: List the reservations of a block.
+//
+// The oldest first, also cancelled ones, but without holds that have ended.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *BlocksAPI) ListReservations(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}/reservations", hotelID, blockID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListReservationsAll returns what ListReservations returns, from all pages. Pages are read when they are needed.
+func (group *BlocksAPI) ListReservationsAll(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListBlockReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListReservations(ctx, hotelID, blockID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Release: Release a block.
+//
+// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *BlocksAPI) Release(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}/release", hotelID, blockID),
+		keyed:  true,
+	}, options)
+}
+
+// ReplaceLink: Replace the link of a block.
+//
+// Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its
+// reservations stay.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *BlocksAPI) ReplaceLink(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}/replace-link", hotelID, blockID),
+		keyed:  true,
+	}, options)
+}
+
+// Update: Change a block.
+//
+// Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It
+// cannot have fewer rooms than are picked up: 409 `inventory-below-taken` names the `night`. Its reservations
+// keep their prices and payers.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *BlocksAPI) Update(ctx context.Context, hotelID string, blockID string, body *BlockUpdate, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/blocks/{block_id}", hotelID, blockID),
+		body:   optional(body),
+	}, options)
+}
+
+// BooksAPI has the operations of this group.
+type BooksAPI struct{ client *Client }
+
+// GetBooksParams are the parameters of Books.Get.
+type GetBooksParams struct {
+	// The first of the closed days; by default 30 days before `to`
+	From string
+	// The last of the closed days; by default the last that is closed
+	To string
+}
+
+func (params *GetBooksParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// Get: Get the state of the books.
+//
+// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies
+// these.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) Get(ctx context.Context, hotelID string, params *GetBooksParams, options ...Option) (*Books, error) {
+	return send[Books](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/books", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetAdjustmentsCsvParams are the parameters of Books.GetAdjustmentsCsv.
+type GetAdjustmentsCsvParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Only those of this user or client
+	By string
+}
+
+func (params *GetAdjustmentsCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "by", params.By)
+	}
+	return query
+}
+
+// GetAdjustmentsCsv: Get the adjustments by staff as a table.
+//
+// One CSV file with all items of `listAdjustments`.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetAdjustmentsCsv(ctx context.Context, hotelID string, params *GetAdjustmentsCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/adjustments.csv", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetBooksArchiveParams are the parameters of Books.GetArchive.
+type GetBooksArchiveParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Leaves out the PDFs of invoices, which take most of the time
+	WithoutPdfs *bool
+}
+
+func (params *GetBooksArchiveParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "without_pdfs", params.WithoutPdfs)
+	}
+	return query
+}
+
+// GetArchive: Get the books of a period as an archive.
+//
+// A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
+// trial balance, the cash book, and the invoices and credit notes that were issued in the period, at most
+// 20,000, with their list. The folder `chains` has the hash chains of both days and invoices, which the script
+// in the guide to the books verifies. The file is sent while it is written; after a failure, the connection ends
+// early. It needs a recent sign-in, and is in the security log.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetArchive(ctx context.Context, hotelID string, params *GetBooksArchiveParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/books.zip", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetJournalBeancountParams are the parameters of Books.GetJournalBeancount.
+type GetJournalBeancountParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+}
+
+func (params *GetJournalBeancountParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetJournalBeancount: Get the journal for beancount.
+//
+// One file with the entries of the closed days of a period.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetJournalBeancount(ctx context.Context, hotelID string, params *GetJournalBeancountParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/journal.beancount", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetJournalCsvParams are the parameters of Books.GetJournalCsv.
+type GetJournalCsvParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+}
+
+func (params *GetJournalCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetJournalCsv: Get the journal as CSV.
+//
+// One file with the entries of the closed days of a period.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetJournalCsv(ctx context.Context, hotelID string, params *GetJournalCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/journal.csv", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetJournalDatevParams are the parameters of Books.GetJournalDatev.
+type GetJournalDatevParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+}
+
+func (params *GetJournalDatevParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetJournalDatev: Get the journal as a DATEV batch.
+//
+// One file in Windows-1252 with the entries of the closed days of a period. A batch has one fiscal year and
+// 99,999 rows at most.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetJournalDatev(ctx context.Context, hotelID string, params *GetJournalDatevParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/journal.datev.csv", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetTrialBalanceParams are the parameters of Books.GetTrialBalance.
+type GetTrialBalanceParams struct {
+	// The day at whose end the balances are taken; by default the open day so far
+	Date string
+}
+
+func (params *GetTrialBalanceParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+	}
+	return query
+}
+
+// GetTrialBalance: Get the trial balance.
+//
+// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances
+// of `deposits` are the prepayments by their rate of VAT.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) GetTrialBalance(ctx context.Context, hotelID string, params *GetTrialBalanceParams, options ...Option) (*TrialBalance, error) {
+	return send[TrialBalance](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/trial-balance", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAdjustmentsParams are the parameters of Books.ListAdjustments.
+type ListAdjustmentsParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Only those of this user or client
+	By string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListAdjustmentsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "by", params.By)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListAdjustments: List the adjustments by staff.
+//
+// Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors,
+// by date, for at most 732 days.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) ListAdjustments(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) (*AdjustmentPage, error) {
+	return send[AdjustmentPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/adjustments", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAdjustmentsAll returns what ListAdjustments returns, from all pages. Pages are read when they are needed.
+func (group *BooksAPI) ListAdjustmentsAll(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) *Iterator[Adjustment] {
+	var next ListAdjustmentsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Adjustment]{next: func(cursor string) (*page[Adjustment], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListAdjustments(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Adjustment]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListJournalEntriesParams are the parameters of Books.ListJournalEntries.
+type ListJournalEntriesParams struct {
+	// The first day
+	// Required.
+	From string
+	// The last day, included
+	// Required.
+	To string
+	// Also the entries that the open day has so far
+	Preview *bool
+	// The maximum number of items of the page; 1,000 by default
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListJournalEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "preview", params.Preview)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListJournalEntries: List the entries of the journal.
+//
+// Those of the closed days of a period, by date. They never change.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) ListJournalEntries(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) (*JournalEntryPage, error) {
+	return send[JournalEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/journal", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListJournalEntriesAll returns what ListJournalEntries returns, from all pages. Pages are read when they are needed.
+func (group *BooksAPI) ListJournalEntriesAll(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) *Iterator[JournalEntry] {
+	var next ListJournalEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[JournalEntry]{next: func(cursor string) (*page[JournalEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListJournalEntries(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[JournalEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListLedgerBalancesParams are the parameters of Books.ListLedgerBalances.
+type ListLedgerBalancesParams struct {
+	// The day at whose end the balances are taken; by default the open day so far
+	Date string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListLedgerBalancesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListLedgerBalances: List the balances of a ledger.
+//
+// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+//
+// Scope: `books:read` or `hotel:manage`.
+func (group *BooksAPI) ListLedgerBalances(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) (*LedgerBalancePage, error) {
+	return send[LedgerBalancePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/ledgers/{ledger}", hotelID, ledger),
+		query:  params.query(),
+	}, options)
+}
+
+// ListLedgerBalancesAll returns what ListLedgerBalances returns, from all pages. Pages are read when they are needed.
+func (group *BooksAPI) ListLedgerBalancesAll(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) *Iterator[LedgerBalance] {
+	var next ListLedgerBalancesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[LedgerBalance]{next: func(cursor string) (*page[LedgerBalance], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListLedgerBalances(ctx, hotelID, ledger, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[LedgerBalance]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// CalendarFeedsAPI has the operations of this group.
+type CalendarFeedsAPI struct{ client *Client }
+
+// Add: Read a portal's calendar feed.
+//
+// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the
+// `calendar_url` in return. A file that cannot be read changes nothing. Repeating the request returns the same
+// feed.
+//
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) Add(ctx context.Context, hotelID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
+	return send[CalendarFeed](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/feeds", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateClosureReservation: Make a reservation of a closure.
+//
+// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you
+// change it. Portals join neighbouring bookings, so it may take only some of the closure's nights. 409
+// `room-taken` if a night has a stay already.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) CreateClosureReservation(ctx context.Context, hotelID string, feedID string, body *ClosureReservationCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/feeds/{feed_id}/reservations", hotelID, feedID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Stop reading a calendar feed.
+//
+// Its closures end. The reservations that were made of them stay.
+//
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) Delete(ctx context.Context, hotelID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/feeds/{feed_id}", hotelID, feedID),
+	}, options)
+}
+
+// DismissTasks: Dismiss the tasks of a calendar feed.
+//
+// They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and
+// `possible_duplicate`, which end with their cause. No closure changes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) DismissTasks(ctx context.Context, hotelID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/feeds/{feed_id}/dismiss", hotelID, feedID),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a portal's calendar feed.
+//
+// With the result of its last fetch.
+//
+// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) Get(ctx context.Context, hotelID string, feedID string, options ...Option) (*CalendarFeed, error) {
+	return send[CalendarFeed](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/feeds/{feed_id}", hotelID, feedID),
+	}, options)
+}
+
+// ListCalendarFeedsParams are the parameters of CalendarFeeds.List.
+type ListCalendarFeedsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCalendarFeedsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the portals' calendar feeds.
+//
+// For managers.
+//
+// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) List(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) (*CalendarFeedPage, error) {
+	return send[CalendarFeedPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/feeds", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *CalendarFeedsAPI) ListAll(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) *Iterator[CalendarFeed] {
+	var next ListCalendarFeedsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CalendarFeed]{next: func(cursor string) (*page[CalendarFeed], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CalendarFeed]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListClosuresParams are the parameters of CalendarFeeds.ListClosures.
+type ListClosuresParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListClosuresParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListClosures: List the closures of rooms.
+//
+// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond
+// it. They include neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+//
+// Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *CalendarFeedsAPI) ListClosures(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) (*ClosurePage, error) {
+	return send[ClosurePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/closures", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListClosuresAll returns what ListClosures returns, from all pages. Pages are read when they are needed.
+func (group *CalendarFeedsAPI) ListClosuresAll(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) *Iterator[Closure] {
+	var next ListClosuresParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Closure]{next: func(cursor string) (*page[Closure], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListClosures(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Closure]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Refresh: Fetch a calendar feed now.
+//
+// The result is in the list of feeds within some seconds.
+//
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *CalendarFeedsAPI) Refresh(ctx context.Context, hotelID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/feeds/{feed_id}/refresh", hotelID, feedID),
+		keyed:  true,
+	}, options)
+}
+
+// CalendarsAPI has the operations of this group.
+type CalendarsAPI struct{ client *Client }
+
+// GetAriParams are the parameters of Calendars.GetAri.
+type GetAriParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetAriParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetAri: Get availability, rates and restrictions for a channel.
+//
+// One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of
+// the rate plan. A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000
+// amounts; there is one page. Read it again after midnight at the hotel, when advance-purchase windows move.
+//
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
+func (group *CalendarsAPI) GetAri(ctx context.Context, hotelID string, params *GetAriParams, options ...Option) (*Ari, error) {
+	return send[Ari](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/ari", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetHotelCalendarParams are the parameters of Calendars.GetForHotel.
+type GetHotelCalendarParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetHotelCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetForHotel: Get the calendar of all room types.
+//
+// Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of
+// `getCalendar`.
+//
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
+func (group *CalendarsAPI) GetForHotel(ctx context.Context, hotelID string, params *GetHotelCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
+	return send[RoomTypeCalendarPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/calendar", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetCalendarParams are the parameters of Calendars.GetForRoomType.
+type GetCalendarParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetForRoomType: Get the calendar of a room type.
+//
+// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
+// nights. For `If-Match`, the `ETag` holds until any of the hotel's prices, inventory or restrictions are set: a
+// booking does not end it.
+//
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
+func (group *CalendarsAPI) GetForRoomType(ctx context.Context, hotelID string, roomTypeID string, params *GetCalendarParams, options ...Option) (*CalendarNightPage, error) {
+	return send[CalendarNightPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListCalendarChangesParams are the parameters of Calendars.ListChanges.
+type ListCalendarChangesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCalendarChangesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListChanges: List the latest changes of the calendars.
+//
+// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
+// are not kept.
+//
+// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
+// `hotel:manage`.
+func (group *CalendarsAPI) ListChanges(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) (*CalendarChangePage, error) {
+	return send[CalendarChangePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/calendar-changes", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListChangesAll returns what ListChanges returns, from all pages. Pages are read when they are needed.
+func (group *CalendarsAPI) ListChangesAll(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) *Iterator[CalendarChange] {
+	var next ListCalendarChangesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CalendarChange]{next: func(cursor string) (*page[CalendarChange], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListChanges(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CalendarChange]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// SetHotelCalendarParams are the parameters of Calendars.SetForHotel.
+type SetHotelCalendarParams struct {
+	// If true, nothing changes: the response is the result that the update would have
+	DryRun *bool
+}
+
+func (params *SetHotelCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// SetForHotel: Set rates, inventory or restrictions of many nights and room types.
+//
+// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated`
+// event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
+// closed nights are.
+//
+// Scope: `rates:write` or `hotel:manage`.
+func (group *CalendarsAPI) SetForHotel(ctx context.Context, hotelID string, body *HotelCalendarUpdate, params *SetHotelCalendarParams, options ...Option) (*CalendarUpdateResult, error) {
+	return send[CalendarUpdateResult](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/calendar", hotelID),
+		query:  params.query(),
+		body:   optional(body),
+	}, options)
+}
+
+// SetCalendarParams are the parameters of Calendars.SetForRoomType.
+type SetCalendarParams struct {
+	// If true, nothing changes: the response is the result that the update would have
+	DryRun *bool
+}
+
+func (params *SetCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// SetForRoomType: Set rates, inventory or restrictions for a range of nights.
+//
+// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the
+// night. `If-Match` takes the `ETag` of `getCalendar`.
+//
+// Scope: `rates:write` or `hotel:manage`.
+func (group *CalendarsAPI) SetForRoomType(ctx context.Context, hotelID string, roomTypeID string, body *CalendarUpdate, params *SetCalendarParams, options ...Option) (*CalendarUpdateResult, error) {
+	return send[CalendarUpdateResult](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
+		query:  params.query(),
+		body:   optional(body),
+	}, options)
+}
+
+// UndoChange: Undo a change of a calendar.
+//
+// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same
+// nights: undo that one first. Repeating it changes nothing.
+//
+// Scope: `rates:write` or `hotel:manage`.
+func (group *CalendarsAPI) UndoChange(ctx context.Context, hotelID string, changeNumber int64, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/calendar-changes/{change_number}", hotelID, changeNumber),
+	}, options)
+}
+
+// CashBookAPI has the operations of this group.
+type CashBookAPI struct{ client *Client }
+
+// CreateEntry: Add an entry to the cash book.
+//
+// It counts on the present business day, and goes into the journal without its reason. A `count` enters its
+// difference, so that the balance is the cash that was counted. 422 if more would leave the drawer than it has.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CashBookAPI) CreateEntry(ctx context.Context, hotelID string, body *CashEntryCreate, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/cash-book/entries", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// GetCashDayParams are the parameters of CashBook.GetDay.
+type GetCashDayParams struct {
+	// The business date; by default the present one
+	Date string
+}
+
+func (params *GetCashDayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+	}
+	return query
+}
+
+// GetDay: Get a day of the cash book.
+//
+// The cash in the drawer, the takings by method, and the cash that each person has handled.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *CashBookAPI) GetDay(ctx context.Context, hotelID string, params *GetCashDayParams, options ...Option) (*CashDay, error) {
+	return send[CashDay](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/cash-book", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetEntry: Get an entry of the cash book.
+//
+// With the number of its reversal, if it has one.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *CashBookAPI) GetEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/cash-book/entries/{entry_number}", hotelID, entryNumber),
+	}, options)
+}
+
+// ListCashEntriesParams are the parameters of CashBook.ListEntries.
+type ListCashEntriesParams struct {
+	// The business date; by default the present one
+	Date string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCashEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListEntries: List the entries of the cash book.
+//
+// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+//
+// Scope: `billing:write` or `books:read` or `hotel:manage`.
+func (group *CashBookAPI) ListEntries(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) (*CashEntryPage, error) {
+	return send[CashEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/cash-book/entries", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListEntriesAll returns what ListEntries returns, from all pages. Pages are read when they are needed.
+func (group *CashBookAPI) ListEntriesAll(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) *Iterator[CashEntry] {
+	var next ListCashEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CashEntry]{next: func(cursor string) (*page[CashEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListEntries(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CashEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ReverseEntry: Reverse an entry of the cash book.
+//
+// For one that staff has made by mistake. Returns the reversal, which counts on the present business day.
+// Repeating it changes nothing. A payment or a refund is corrected on its reservation or company.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CashBookAPI) ReverseEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
+	return send[CashEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/cash-book/entries/{entry_number}/reverse", hotelID, entryNumber),
+		keyed:  true,
+	}, options)
+}
+
+// ChannelConnectionsAPI has the operations of this group.
+type ChannelConnectionsAPI struct{ client *Client }
+
+// Close: Close the rooms and switch off.
+//
+// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on
+// and `closing` until that was read back, which takes a few minutes, and then switches itself off. Setting
+// `active` ends this at once.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Close(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection/close", hotelID),
+		keyed:  true,
+	}, options)
+}
+
+// Compare: Compare with the channel manager now.
+//
+// Has its listings read again. If the connection is on, all nights and bookings are compared too, as they are
+// daily. The result is in the connection once `comparing` is false.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Compare(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection/compare", hotelID),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Disconnect the channel manager.
+//
+// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last
+// values.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Delete(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection", hotelID),
+	}, options)
+}
+
+// Get: Get the connection to a channel manager.
+//
+// With the channel manager's listings, the mapping, the backlog, the differences and any failure. Tokens are
+// never returned.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Get(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection", hotelID),
+	}, options)
+}
+
+// PreviewChannelConnectionParams are the parameters of ChannelConnections.Preview.
+type PreviewChannelConnectionParams struct {
+	// The first night; today by default. The preview stays within the nights that are sent.
+	From string
+}
+
+func (params *PreviewChannelConnectionParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+	}
+	return query
+}
+
+// Preview: Preview what the channel manager gets.
+//
+// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is
+// suggested by names. 404 until a listing of the channel manager has been read.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Preview(ctx context.Context, hotelID string, params *PreviewChannelConnectionParams, options ...Option) (*ChannelPreview, error) {
+	return send[ChannelPreview](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection/preview", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ReplaceWebhookKey: Replace the key of the channel manager's webhook.
+//
+// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings
+// arrive by polling.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) ReplaceWebhookKey(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection/replace-webhook-key", hotelID),
+		keyed:  true,
+	}, options)
+}
+
+// Set: Connect a channel manager.
+//
+// Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few
+// seconds, the `status` is still `connecting`. A refused code is the connection's `failure`. An existing
+// connection keeps its mapping. The connection has not been tried against the live service of Beds24.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Set(ctx context.Context, hotelID string, body *ChannelConnectionCreate, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
+// Update: Map rooms and rates, or switch the connection.
+//
+// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel
+// manager, and its bookings become reservations. A room that leaves the mapping is closed there.
+//
+// Scope: `connections:write` or `hotel:manage`.
+func (group *ChannelConnectionsAPI) Update(ctx context.Context, hotelID string, body *ChannelConnectionUpdate, options ...Option) (*ChannelConnection, error) {
+	return send[ChannelConnection](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/channel-connection", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
+// ChannelMessagesAPI has the operations of this group.
+type ChannelMessagesAPI struct{ client *Client }
+
+// Accept: Accept a message with doubts.
+//
+// Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need
+// `refunds:write`. One that is absent stays as it was read. The response is that of `resolveChannelMessage`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ChannelMessagesAPI) Accept(ctx context.Context, hotelID string, messageID string, body *ChannelAmounts, options ...Option) (*ChannelMessage, error) {
+	return send[ChannelMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-messages/{message_id}/accept", hotelID, messageID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ListChannelMessagesParams are the parameters of ChannelMessages.List.
+type ListChannelMessagesParams struct {
+	// Only those with this status
+	Status ChannelMessageStatus
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListChannelMessagesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "status", params.Status)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the messages from portals.
+//
+// The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is
+// removed a month or two after the departure.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ChannelMessagesAPI) List(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) (*ChannelMessagePage, error) {
+	return send[ChannelMessagePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/channel-messages", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *ChannelMessagesAPI) ListAll(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) *Iterator[ChannelMessage] {
+	var next ListChannelMessagesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ChannelMessage]{next: func(cursor string) (*page[ChannelMessage], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ChannelMessage]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// MapRoom: Map the room of a message.
+//
+// Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of
+// `resolveChannelMessage`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ChannelMessagesAPI) MapRoom(ctx context.Context, hotelID string, messageID string, body *ChannelMessageRoom, options ...Option) (*ChannelMessage, error) {
+	return send[ChannelMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-messages/{message_id}/map-room", hotelID, messageID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Resolve: Resolve a message from a portal.
+//
+// Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again.
+// 404 if a later revision has replaced the message, and 409 if it has no such problem.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ChannelMessagesAPI) Resolve(ctx context.Context, hotelID string, messageID string, body *ChannelMessageResolve, options ...Option) (*ChannelMessage, error) {
+	return send[ChannelMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-messages/{message_id}/resolve", hotelID, messageID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SetRate: Set the rate of exchange of a message.
+//
+// Answers the problem `currency`, also for the later revisions of this booking. The response is that of
+// `resolveChannelMessage`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ChannelMessagesAPI) SetRate(ctx context.Context, hotelID string, messageID string, body *ChannelMessageRate, options ...Option) (*ChannelMessage, error) {
+	return send[ChannelMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/channel-messages/{message_id}/set-rate", hotelID, messageID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ChannelReservationsAPI has the operations of this group.
+type ChannelReservationsAPI struct{ client *Client }
+
+// Get: Get a portal's reservation.
+//
+// With `channel:write`, one that you have delivered; with `reservations:read`, any of the hotel's. The further
+// parts of a long or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made
+// no reservation.
+//
+// Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *ChannelReservationsAPI) Get(ctx context.Context, hotelID string, channel string, externalID string, options ...Option) (*ChannelDelivery, error) {
+	return send[ChannelDelivery](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
+	}, options)
+}
+
+// Put: Deliver a portal's reservation.
+//
+// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision
+// applies only its differences from the last one, so the desk's changes stay, and it never refunds or charges.
+// Restrictions do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the
+// hotel is mailed. Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no
+// revision does: `warnings` then has `not_applied`.
+//
+// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
+// an unknown room type, another currency, or a change that clashes with the desk's, and while it is `requested`.
+// Its known rooms are taken meanwhile.
+//
+// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
+// The response is the first, and `If-Match` takes its `ETag`.
+//
+// A reservation that another client or the hotel's connection has delivered gets 403, unless the token also has
+// `desk:write`.
+//
+// Scope: `channel:write` or `hotel:manage`.
+func (group *ChannelReservationsAPI) Put(ctx context.Context, hotelID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*ChannelDelivery, error) {
+	return send[ChannelDelivery](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
+		body:   optional(body),
 	}, options)
 }
 
@@ -205,6 +1854,22 @@ func (group *ClientsAPI) Create(ctx context.Context, body *OAuthClientCreate, op
 	}, options)
 }
 
+// CreateForHotel: Create a client for a hotel.
+//
+// It gets tokens with `client_credentials`, and has its scopes at this hotel only. Your token must have each of
+// them. The response contains the secret, which cannot be read again. A hotel has at most 50 clients.
+//
+// The reply is a secret, so `Idempotency-Key` is refused.
+//
+// Scope: `staff:write`.
+func (group *ClientsAPI) CreateForHotel(ctx context.Context, hotelID string, body *HotelClientCreate, options ...Option) (*OAuthClientCredentials, error) {
+	return send[OAuthClientCredentials](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/clients", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
 // Get: Get a client.
 //
 // Without its secret, which is stored as a hash only.
@@ -268,6 +1933,55 @@ func (group *ClientsAPI) ListAll(ctx context.Context, params *ListClientsParams,
 	}}
 }
 
+// ListHotelClientsParams are the parameters of Clients.ListForHotel.
+type ListHotelClientsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListHotelClientsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListForHotel: List the clients of a hotel.
+//
+// The oldest first, without those that are revoked. A client that an operator has created is listed if it works
+// for this hotel alone, with scopes that a manager can give.
+//
+// Scope: `staff:read` or `staff:write`.
+func (group *ClientsAPI) ListForHotel(ctx context.Context, hotelID string, params *ListHotelClientsParams, options ...Option) (*OAuthClientPage, error) {
+	return send[OAuthClientPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/clients", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListForHotelAll returns what ListForHotel returns, from all pages. Pages are read when they are needed.
+func (group *ClientsAPI) ListForHotelAll(ctx context.Context, hotelID string, params *ListHotelClientsParams, options ...Option) *Iterator[OAuthClient] {
+	var next ListHotelClientsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[OAuthClient]{next: func(cursor string) (*page[OAuthClient], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListForHotel(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[OAuthClient]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // Revoke: Revoke a client.
 //
 // This cannot be undone. The client's tokens become invalid within seconds. Refused for the client that the
@@ -278,6 +1992,19 @@ func (group *ClientsAPI) Revoke(ctx context.Context, clientID string, options ..
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/clients/{client_id}", clientID),
+	}, options)
+}
+
+// RevokeForHotel: Revoke a client of a hotel.
+//
+// This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are
+// deleted.
+//
+// Scope: `staff:write`.
+func (group *ClientsAPI) RevokeForHotel(ctx context.Context, hotelID string, clientID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/clients/{client_id}", hotelID, clientID),
 	}, options)
 }
 
@@ -315,65 +2042,6 @@ func (group *ClientsAPI) Update(ctx context.Context, clientID string, body *OAut
 
 // ClusterAPI has the operations of this group.
 type ClusterAPI struct{ client *Client }
-
-// BeginUpgradeParams are the parameters of Cluster.BeginUpgrade.
-type BeginUpgradeParams struct {
-	// Only check, and return the plan
-	DryRun *bool
-}
-
-func (params *BeginUpgradeParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// BeginUpgrade: Begin an upgrade.
-//
-// Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until
-// their nodes run the new program. Create a backup first, and restart the nodes once the state is
-// `waiting_for_restarts`; `auberge upgrade` guides you through these steps. Repeating the request sets the
-// barriers that are missing. A token from `/v1/cluster/token` is accepted.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) BeginUpgrade(ctx context.Context, body *ClusterUpgradeBegin, params *BeginUpgradeParams, options ...Option) (*ClusterUpgradePlan, error) {
-	return send[ClusterUpgradePlan](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/upgrade"),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CancelMove: Cancel a move.
-//
-// Possible until the move is switching. Added replicas are removed again.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) CancelMove(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
-	return send[ReplicaMove](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/moves/{move_id}/cancel", moveID),
-		keyed:  true,
-	}, options)
-}
-
-// CancelUpgrade: Call an upgrade off.
-//
-// Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the
-// new rules, and once a group has activated them. A token from `/v1/cluster/token` is accepted.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) CancelUpgrade(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
-	return send[ClusterUpgrade](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/upgrade/cancel"),
-		keyed:  true,
-	}, options)
-}
 
 // CheckClusterParams are the parameters of Cluster.Check.
 type CheckClusterParams struct {
@@ -435,36 +2103,6 @@ func (group *ClusterAPI) Configure(ctx context.Context, body *ClusterSettingsUpd
 	}, options)
 }
 
-// CreateBackup: Create a backup.
-//
-// One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in
-// the background, one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of
-// `cluster.key` elsewhere.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) CreateBackup(ctx context.Context, options ...Option) (*Backup, error) {
-	return send[Backup](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/backups"),
-		keyed:  true,
-	}, options)
-}
-
-// CreateMove: Move a replica, or leadership.
-//
-// Starts the move; it continues in the background while the group serves. Repeating the request while the move
-// is active returns the same move.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) CreateMove(ctx context.Context, body *ReplicaMoveCreate, options ...Option) (*ReplicaMove, error) {
-	return send[ReplicaMove](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/moves"),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
 // CreateToken: Create a token for an outage.
 //
 // For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and
@@ -480,92 +2118,6 @@ func (group *ClusterAPI) CreateToken(ctx context.Context, body *ClusterTokenCrea
 	}, options)
 }
 
-// DecommissionNodeParams are the parameters of Cluster.DecommissionNode.
-type DecommissionNodeParams struct {
-	// Only return the plan
-	DryRun *bool
-}
-
-func (params *DecommissionNodeParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// DecommissionNode: Remove a node permanently.
-//
-// Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no
-// other node can take the replicas and groups would be left without a spare one; a dry run lists these groups.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) DecommissionNode(ctx context.Context, node string, body *NodeDrain, params *DecommissionNodeParams, options ...Option) (*NodeDrainResult, error) {
-	return send[NodeDrainResult](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/nodes/{node}/decommission", node),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// DeleteBackup: Delete a backup.
-//
-// Its file is deleted from the disk of its node.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) DeleteBackup(ctx context.Context, backupID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
-	}, options)
-}
-
-// DownloadBackup: Download a backup.
-//
-// `auberge restore` restores the file, with the cluster key.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) DownloadBackup(ctx context.Context, backupID string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/backups/{backup_id}/archive", backupID),
-	}, options)
-}
-
-// DrainNodeParams are the parameters of Cluster.DrainNode.
-type DrainNodeParams struct {
-	// Only return the plan
-	DryRun *bool
-}
-
-func (params *DrainNodeParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// DrainNode: Drain a node.
-//
-// Leadership moves off the node at once, and replicas where another node can take them. The response lists the
-// replicas that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is
-// forced if a group would lose its majority without the node, or the last spare replica while another one is
-// missing; a dry run lists these groups.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) DrainNode(ctx context.Context, node string, body *NodeDrain, params *DrainNodeParams, options ...Option) (*NodeDrainResult, error) {
-	return send[NodeDrainResult](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/nodes/{node}/drain", node),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
 // Get: Get the cluster.
 //
 // The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as
@@ -576,30 +2128,6 @@ func (group *ClusterAPI) Get(ctx context.Context, options ...Option) (*Cluster, 
 	return send[Cluster](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/cluster"),
-	}, options)
-}
-
-// GetBackup: Get a backup.
-//
-// Any node has the state of it, as long as the node that made it can be reached.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) GetBackup(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
-	return send[Backup](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
-	}, options)
-}
-
-// GetGroup: Get a group.
-//
-// Its leader, its replicas, and any problems.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) GetGroup(ctx context.Context, service string, shard int32, options ...Option) (*ClusterGroup, error) {
-	return send[ClusterGroup](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/groups/{service}/{shard}", service, shard),
 	}, options)
 }
 
@@ -635,30 +2163,6 @@ func (group *ClusterAPI) GetHistory(ctx context.Context, params *GetClusterHisto
 	}, options)
 }
 
-// GetMove: Get a move.
-//
-// Read it again until `phase` is `done`, `failed` or `cancelled`.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) GetMove(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
-	return send[ReplicaMove](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/moves/{move_id}", moveID),
-	}, options)
-}
-
-// GetNode: Get a node.
-//
-// Also one that was decommissioned.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) GetNode(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
-	return send[ClusterNode](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/nodes/{node}", node),
-	}, options)
-}
-
 // GetSettings: Get the settings of the cluster.
 //
 // The settings in effect, which may differ from the settings files of the nodes.
@@ -668,33 +2172,6 @@ func (group *ClusterAPI) GetSettings(ctx context.Context, options ...Option) (*C
 	return send[ClusterSettings](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/cluster/settings"),
-	}, options)
-}
-
-// GetUpgrade: Get the state of upgrades.
-//
-// The rules that the services run, the program of each node, the upgrade in progress, and the last completed
-// one.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) GetUpgrade(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
-	return send[ClusterUpgrade](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/upgrade"),
-	}, options)
-}
-
-// KillNode: Kill a node to try out a failure.
-//
-// Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that
-// kills itself does not respond.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) KillNode(ctx context.Context, node string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/nodes/{node}/kill", node),
-		keyed:  true,
 	}, options)
 }
 
@@ -746,204 +2223,6 @@ func (group *ClusterAPI) ListAuditAll(ctx context.Context, params *ListAuditPara
 			return nil, err
 		}
 		return &page[AuditRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListBackupsParams are the parameters of Cluster.ListBackups.
-type ListBackupsParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListBackupsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListBackups: List backups.
-//
-// Those of all nodes that can be reached, newest first.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) ListBackups(ctx context.Context, params *ListBackupsParams, options ...Option) (*BackupPage, error) {
-	return send[BackupPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/backups"),
-		query:  params.query(),
-	}, options)
-}
-
-// ListBackupsAll returns what ListBackups returns, from all pages. Pages are read when they are needed.
-func (group *ClusterAPI) ListBackupsAll(ctx context.Context, params *ListBackupsParams, options ...Option) *Iterator[Backup] {
-	var next ListBackupsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Backup]{next: func(cursor string) (*page[Backup], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListBackups(ctx, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Backup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListGroupsParams are the parameters of Cluster.ListGroups.
-type ListGroupsParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListGroupsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListGroups: List groups.
-//
-// All groups with their replicas, sorted by name.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) ListGroups(ctx context.Context, params *ListGroupsParams, options ...Option) (*ClusterGroupPage, error) {
-	return send[ClusterGroupPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/groups"),
-		query:  params.query(),
-	}, options)
-}
-
-// ListGroupsAll returns what ListGroups returns, from all pages. Pages are read when they are needed.
-func (group *ClusterAPI) ListGroupsAll(ctx context.Context, params *ListGroupsParams, options ...Option) *Iterator[ClusterGroup] {
-	var next ListGroupsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[ClusterGroup]{next: func(cursor string) (*page[ClusterGroup], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListGroups(ctx, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[ClusterGroup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListMovesParams are the parameters of Cluster.ListMoves.
-type ListMovesParams struct {
-	// Only moves that have not ended
-	Active *bool
-	// Only if their phase changed at or after this instant.
-	UpdatedSince time.Time
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListMovesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "active", params.Active)
-		set(query, "updated_since", params.UpdatedSince)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListMoves: List moves.
-//
-// Newest first; old moves that have ended are dropped. A single node has none.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) ListMoves(ctx context.Context, params *ListMovesParams, options ...Option) (*ReplicaMovePage, error) {
-	return send[ReplicaMovePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/moves"),
-		query:  params.query(),
-	}, options)
-}
-
-// ListMovesAll returns what ListMoves returns, from all pages. Pages are read when they are needed.
-func (group *ClusterAPI) ListMovesAll(ctx context.Context, params *ListMovesParams, options ...Option) *Iterator[ReplicaMove] {
-	var next ListMovesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[ReplicaMove]{next: func(cursor string) (*page[ReplicaMove], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListMoves(ctx, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[ReplicaMove]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListNodesParams are the parameters of Cluster.ListNodes.
-type ListNodesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListNodesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListNodes: List nodes.
-//
-// Sorted by name, without decommissioned nodes.
-//
-// Scope: `cluster:read` or `cluster:manage`.
-func (group *ClusterAPI) ListNodes(ctx context.Context, params *ListNodesParams, options ...Option) (*ClusterNodePage, error) {
-	return send[ClusterNodePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/cluster/nodes"),
-		query:  params.query(),
-	}, options)
-}
-
-// ListNodesAll returns what ListNodes returns, from all pages. Pages are read when they are needed.
-func (group *ClusterAPI) ListNodesAll(ctx context.Context, params *ListNodesParams, options ...Option) *Iterator[ClusterNode] {
-	var next ListNodesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[ClusterNode]{next: func(cursor string) (*page[ClusterNode], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListNodes(ctx, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[ClusterNode]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -1028,36 +2307,6 @@ func (group *ClusterAPI) Rebalance(ctx context.Context, params *RebalanceCluster
 	}, options)
 }
 
-// RecoverGroup: Recover a group from one replica.
-//
-// For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group
-// grows from there. Entries that this replica does not have are lost. Refused while a majority can be reached,
-// and, unless it is forced, while another replica that can be reached has more entries.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) RecoverGroup(ctx context.Context, service string, shard int32, body *GroupRecover, options ...Option) (*ClusterGroup, error) {
-	return send[ClusterGroup](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/groups/{service}/{shard}/recover", service, shard),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ReleaseParked: Release a parked row.
-//
-// Retries a parked row of a group's outbox, or drops it permanently.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) ReleaseParked(ctx context.Context, service string, shard int32, row int64, body *ParkedRowRelease, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/groups/{service}/{shard}/parked/{row}", service, shard, row),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
 // SetBalancing: Turn automatic balancing on or off.
 //
 // It is on in a new cluster. A move that has started continues.
@@ -1068,61 +2317,6 @@ func (group *ClusterAPI) SetBalancing(ctx context.Context, body *ClusterBalancin
 		method: http.MethodPost,
 		path:   expand("/v1/cluster/balancing"),
 		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// SkipEntry: Skip a log entry.
-//
-// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
-// skipped command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is
-// parked. 404 unless a replica has stopped at this entry; 409 if another replica has applied it.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) SkipEntry(ctx context.Context, service string, shard int32, index int64, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/groups/{service}/{shard}/entries/{index}/skip", service, shard, index),
-		keyed:  true,
-	}, options)
-}
-
-// StartNode: Start a node that was killed.
-//
-// Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds
-// to take part again.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) StartNode(ctx context.Context, node string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/nodes/{node}/start", node),
-		keyed:  true,
-	}, options)
-}
-
-// UncordonNode: Let a node take replicas again.
-//
-// Ends a drain.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) UncordonNode(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
-	return send[ClusterNode](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/nodes/{node}/uncordon", node),
-		keyed:  true,
-	}, options)
-}
-
-// UnpinGroup: Unpin a group.
-//
-// Automatic balancing does not undo an operator's move until its group is unpinned.
-//
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) UnpinGroup(ctx context.Context, service string, shard int32, options ...Option) (*ClusterBalancing, error) {
-	return send[ClusterBalancing](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/cluster/groups/{service}/{shard}/unpin", service, shard),
 		keyed:  true,
 	}, options)
 }
@@ -1142,17 +2336,358 @@ func (group *ClusterAPI) Vacuum(ctx context.Context, options ...Option) (*Cluste
 	}, options)
 }
 
-// VerifyBackup: Verify a backup.
+// CompaniesAPI has the operations of this group.
+type CompaniesAPI struct{ client *Client }
+
+// AllocatePayment: Settle invoices with the credit of a payment.
 //
-// Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its
-// state is no longer `verifying`.
+// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes
+// credit by itself.
 //
-// Scope: `cluster:manage`.
-func (group *ClusterAPI) VerifyBackup(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
-	return send[Backup](ctx, group.client, call{
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) AllocatePayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyPaymentAllocate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/cluster/backups/{backup_id}/verify", backupID),
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/entries/{entry_number}/allocate", hotelID, companyID, entryNumber),
+		body:   optional(body),
 		keyed:  true,
+	}, options)
+}
+
+// Create: Add a company.
+//
+// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) Create(ctx context.Context, hotelID string, body *CompanyCreate, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateInvoice: Invoice a company.
+//
+// One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due
+// after the company's `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations,
+// the earliest first; if it is `incomplete`, ask again.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) CreateInvoice(ctx context.Context, hotelID string, companyID string, body *CompanyInvoiceCreate, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/invoices", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreatePayment: Record a payment of a company.
+//
+// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An
+// excess first reverses the write-offs of the invoices that it names, or else the company's bad debts. The rest
+// stays as credit.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) CreatePayment(ctx context.Context, hotelID string, companyID string, body *CompanyPaymentCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/payments", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateRefund: Record a refund to a company.
+//
+// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs
+// `refunds:write`, and people need a recent sign-in.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) CreateRefund(ctx context.Context, hotelID string, companyID string, body *CompanyRefundCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/refunds", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateSettlement: Settle reservations with a portal or an agent.
+//
+// Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It
+// is offset against the account's other open items, and then against the `payout`. A difference stays open until
+// it is paid or written off. `reverseCompanyPayment` takes the entry back. If a reservation changes later, the
+// difference is unsettled again.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) CreateSettlement(ctx context.Context, hotelID string, companyID string, body *CompanySettlementCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/settlements", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateWriteOff: Write off an open item of a company.
+//
+// A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
+// journal has the expense by the invoice's VAT rates. A credit note reverses it, and so does a later payment as
+// far as it covers it. People need a recent sign-in.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *CompaniesAPI) CreateWriteOff(ctx context.Context, hotelID string, companyID string, body *CompanyWriteOffCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/write-offs", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a company.
+//
+// Its details and its terms. Its account is a resource of its own.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) Get(ctx context.Context, hotelID string, companyID string, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}", hotelID, companyID),
+	}, options)
+}
+
+// GetAccount: Get the account of a company.
+//
+// Its open items by age, and the reservations with charges that are on no invoice.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) GetAccount(ctx context.Context, hotelID string, companyID string, options ...Option) (*CompanyAccount, error) {
+	return send[CompanyAccount](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/account", hotelID, companyID),
+	}, options)
+}
+
+// GetCompanyCommissionParams are the parameters of Companies.GetCommission.
+type GetCompanyCommissionParams struct {
+	// The first date
+	// Required.
+	From string
+	// The last date, included; at most 731 days later
+	// Required.
+	To string
+}
+
+func (params *GetCompanyCommissionParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetCommission: Get the commission of a company.
+//
+// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is
+// not posted to the account. 422 for more than 5,000 reservations.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) GetCommission(ctx context.Context, hotelID string, companyID string, params *GetCompanyCommissionParams, options ...Option) (*CompanyCommission, error) {
+	return send[CompanyCommission](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/commission", hotelID, companyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetEntry: Get an entry of an account.
+//
+// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its
+// allocations.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) GetEntry(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/entries/{entry_number}", hotelID, companyID, entryNumber),
+	}, options)
+}
+
+// GetCompanyStatementParams are the parameters of Companies.GetStatement.
+type GetCompanyStatementParams struct {
+	// The first date
+	// Required.
+	From string
+	// The last date, included; at most 731 days later
+	// Required.
+	To string
+}
+
+func (params *GetCompanyStatementParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetStatement: Get the statement of a company.
+//
+// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) GetStatement(ctx context.Context, hotelID string, companyID string, params *GetCompanyStatementParams, options ...Option) (*CompanyStatement, error) {
+	return send[CompanyStatement](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/statement", hotelID, companyID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListCompaniesParams are the parameters of Companies.List.
+type ListCompaniesParams struct {
+	// Only if changed at or after this instant
+	UpdatedSince time.Time
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCompaniesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the companies.
+//
+// By name, including those that are not active.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *CompaniesAPI) List(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) (*CompanyPage, error) {
+	return send[CompanyPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/companies", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *CompaniesAPI) ListAll(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) *Iterator[Company] {
+	var next ListCompaniesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Company]{next: func(cursor string) (*page[Company], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Company]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// RemoveForReservation: Remove the company of a reservation.
+//
+// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
+// company has a valid invoice for the reservation: cancel that first, or set `pays` to `nothing`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CompaniesAPI) RemoveForReservation(ctx context.Context, reservationID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
+	}, options)
+}
+
+// RemoveReservationPortal: Remove the portal of a reservation.
+//
+// Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the
+// amount that the portal was to collect. If it has such an amount or a commission, this needs `refunds:write`.
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CompaniesAPI) RemoveReservationPortal(ctx context.Context, reservationID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
+	}, options)
+}
+
+// ReversePayment: Reverse a payment or a write-off of a company.
+//
+// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it
+// has settled are open again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in,
+// except for a write-off.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *CompaniesAPI) ReversePayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyEntryReverse, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse", hotelID, companyID, entryNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SetForReservation: Set the company of a reservation.
+//
+// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
+// company's account or back, as `pays` states, and so do later ones. Nothing is refunded. A new company brings
+// its present commission. 409 if it would replace a company that has a valid invoice for the reservation.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CompaniesAPI) SetForReservation(ctx context.Context, reservationID string, body *ReservationCompanyCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetReservationPortal: Set the portal of a reservation.
+//
+// Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or
+// corrects them. Its rooms and prices stay, and a deposit is no longer asked for. The amounts stand until the
+// portal states its own. 422 if another reservation has the number, or once the portal has sent the booking.
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *CompaniesAPI) SetReservationPortal(ctx context.Context, reservationID string, body *ReservationPortalCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// Update: Change a company.
+//
+// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be
+// deleted: set `active` to false.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *CompaniesAPI) Update(ctx context.Context, hotelID string, companyID string, body *CompanyUpdate, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/companies/{company_id}", hotelID, companyID),
+		body:   optional(body),
 	}, options)
 }
 
@@ -1229,6 +2764,158 @@ func (group *DocumentsAPI) Create(ctx context.Context, body *DocumentCreate, opt
 	}, options)
 }
 
+// DoorAccessAPI has the operations of this group.
+type DoorAccessAPI struct{ client *Client }
+
+// ListDoorAccessParams are the parameters of DoorAccess.List.
+type ListDoorAccessParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListDoorAccessParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the stays that have doors.
+//
+// All stays that are in house, and the expected ones whose room staff has chosen, as their events have them:
+// with rooms and times, and without guests and amounts. A [door lock](/docs/guides/door-locks) reads it at its
+// start, and after `feed.gap`.
+//
+// Scope: `stays:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *DoorAccessAPI) List(ctx context.Context, hotelID string, params *ListDoorAccessParams, options ...Option) (*EventStayPage, error) {
+	return send[EventStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/door-access", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *DoorAccessAPI) ListAll(ctx context.Context, hotelID string, params *ListDoorAccessParams, options ...Option) *Iterator[EventStay] {
+	var next ListDoorAccessParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[EventStay]{next: func(cursor string) (*page[EventStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[EventStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// EnquiriesAPI has the operations of this group.
+type EnquiriesAPI struct{ client *Client }
+
+// Create: Send an enquiry.
+//
+// Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are
+// sold out. It holds no rooms, and the guest gets no mail until staff makes an offer. Only staff can read it
+// afterwards. 409 `too-many-enquiries` while the hotel has 10 from the IP address, 20 from the partner, 5 of
+// those with this mailbox, or 20 from the network and no address there has two more than this one.
+//
+// Scope: `reservations:write`.
+func (group *EnquiriesAPI) Create(ctx context.Context, hotelID string, body *EnquiryCreate, options ...Option) (*Enquiry, error) {
+	return send[Enquiry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/enquiries", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Dismiss: Dismiss enquiries.
+//
+// For staff. Deletes them, and sends their guests no mail.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *EnquiriesAPI) Dismiss(ctx context.Context, hotelID string, body *EnquiryDismiss, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/enquiries/dismiss", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get an enquiry.
+//
+// For staff. 404 once it is answered, dismissed or expired.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *EnquiriesAPI) Get(ctx context.Context, hotelID string, enquiryID string, options ...Option) (*Enquiry, error) {
+	return send[Enquiry](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/enquiries/{enquiry_id}", hotelID, enquiryID),
+	}, options)
+}
+
+// ListEnquiriesParams are the parameters of Enquiries.List.
+type ListEnquiriesParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListEnquiriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the enquiries.
+//
+// For staff: those that wait for an answer, the oldest first. Answer one with `POST
+// /v1/hotels/{hotel_id}/reservations`, its `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the
+// network with the most loses its oldest.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *EnquiriesAPI) List(ctx context.Context, hotelID string, params *ListEnquiriesParams, options ...Option) (*EnquiryPage, error) {
+	return send[EnquiryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/enquiries", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *EnquiriesAPI) ListAll(ctx context.Context, hotelID string, params *ListEnquiriesParams, options ...Option) *Iterator[Enquiry] {
+	var next ListEnquiriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Enquiry]{next: func(cursor string) (*page[Enquiry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Enquiry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // EventsAPI has the operations of this group.
 type EventsAPI struct{ client *Client }
 
@@ -1271,9 +2958,9 @@ func (params *ListEventsParams) query() url.Values {
 // token expires: connect again with a new token and `Last-Event-ID`, and you miss nothing.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *EventsAPI) List(ctx context.Context, params *ListEventsParams, options ...Option) (*EventPage, error) {
 	return send[EventPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -1298,6 +2985,307 @@ func (group *EventsAPI) ListAll(ctx context.Context, params *ListEventsParams, o
 		}
 		return &page[Event]{items: result.Items, cursor: result.NextCursor}, nil
 	}}
+}
+
+// ExportsAPI has the operations of this group.
+type ExportsAPI struct{ client *Client }
+
+// GetHotel: Export a hotel.
+//
+// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent
+// sign-in, and is in the security log.
+//
+// Scope: `exports:read` or `hotel:manage`.
+func (group *ExportsAPI) GetHotel(ctx context.Context, hotelID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/export/hotel.jsonl", hotelID),
+	}, options)
+}
+
+// ImportInvoiceRecords: Import the invoices of an export.
+//
+// For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it
+// changes nothing. The body can have 16 MiB.
+//
+// Scope: `imports:write` or `hotel:manage`.
+func (group *ExportsAPI) ImportInvoiceRecords(ctx context.Context, hotelID string, body *InvoiceRecords, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/export/invoices", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ImportRecords: Import the records of an export.
+//
+// For managers of the same hotel on another server, after its rooms. The entries of accounts come after the
+// invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
+// body can have 16 MiB.
+//
+// A hotel that has postings refuses the records of the kind `books`. Without them, the past of each record is an
+// opening entry. Records from a release with another archive version are refused: upgrade the older server
+// first.
+//
+// Scope: `imports:write` or `hotel:manage`.
+func (group *ExportsAPI) ImportRecords(ctx context.Context, hotelID string, body *OriginalRecords, options ...Option) (*OriginalRecordsResult, error) {
+	return send[OriginalRecordsResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/export/records", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ExportInvoicesParams are the parameters of Exports.ListInvoices.
+type ExportInvoicesParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListInvoices: Export invoices.
+//
+// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page
+// needs a recent sign-in, and is in the security log.
+//
+// Scope: `exports:read` or `hotel:manage`.
+func (group *ExportsAPI) ListInvoices(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) (*InvoiceRecordPage, error) {
+	return send[InvoiceRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/export/invoices", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
+func (group *ExportsAPI) ListInvoicesAll(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) *Iterator[InvoiceRecord] {
+	var next ExportInvoicesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[InvoiceRecord]{next: func(cursor string) (*page[InvoiceRecord], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListInvoices(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[InvoiceRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ExportRecordsParams are the parameters of Exports.ListRecords.
+type ExportRecordsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportRecordsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRecords: Export records.
+//
+// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and
+// of the cash book, in this order and in the form that an import takes over. A page can be short and still have
+// a next one. The first page needs a recent sign-in, and is in the security log.
+//
+// Scope: `exports:read` or `hotel:manage`.
+func (group *ExportsAPI) ListRecords(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) (*OriginalRecordPage, error) {
+	return send[OriginalRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/export/records", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRecordsAll returns what ListRecords returns, from all pages. Pages are read when they are needed.
+func (group *ExportsAPI) ListRecordsAll(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) *Iterator[OriginalRecord] {
+	var next ExportRecordsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[OriginalRecord]{next: func(cursor string) (*page[OriginalRecord], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRecords(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[OriginalRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ExportReservationsParams are the parameters of Exports.ListReservations.
+type ExportReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListReservations: Export reservations.
+//
+// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
+// needs a recent sign-in, and is in the security log.
+//
+// Scope: `exports:read` or `hotel:manage`.
+func (group *ExportsAPI) ListReservations(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) (*ReservationRecordPage, error) {
+	return send[ReservationRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/export/reservations", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListReservationsAll returns what ListReservations returns, from all pages. Pages are read when they are needed.
+func (group *ExportsAPI) ListReservationsAll(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) *Iterator[ReservationRecord] {
+	var next ExportReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ReservationRecord]{next: func(cursor string) (*page[ReservationRecord], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListReservations(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ReservationRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ExtrasAPI has the operations of this group.
+type ExtrasAPI struct{ client *Client }
+
+// Create: Add an extra.
+//
+// Its name must be new. A hotel has at most 20.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *ExtrasAPI) Create(ctx context.Context, hotelID string, body *ExtraCreate, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/extras", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Remove an extra.
+//
+// Reservations that have it keep it.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *ExtrasAPI) Delete(ctx context.Context, hotelID string, extraID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+	}, options)
+}
+
+// Get: Get an extra.
+//
+// The `ETag` is the version of the hotel.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *ExtrasAPI) Get(ctx context.Context, hotelID string, extraID string, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+	}, options)
+}
+
+// ListExtrasParams are the parameters of Extras.List.
+type ListExtrasParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListExtrasParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the extras.
+//
+// In the order in which guests see them.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *ExtrasAPI) List(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) (*ExtraPage, error) {
+	return send[ExtraPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/extras", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *ExtrasAPI) ListAll(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) *Iterator[Extra] {
+	var next ListExtrasParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Extra]{next: func(cursor string) (*page[Extra], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Extra]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Update: Change an extra.
+//
+// It keeps its id under another name. Reservations keep the price that they have booked.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *ExtrasAPI) Update(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+		body:   optional(body),
+	}, options)
 }
 
 // FindingsAPI has the operations of this group.
@@ -1405,12 +3393,1407 @@ func (group *FindingsAPI) Resolve(ctx context.Context, paymentID string, body *F
 	}, options)
 }
 
+// FoliosAPI has the operations of this group.
+type FoliosAPI struct{ client *Client }
+
+// AgreePriceParams are the parameters of Folios.AgreePrice.
+type AgreePriceParams struct {
+	// If true, nothing changes: the response shows the difference
+	DryRun *bool
+}
+
+func (params *AgreePriceParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// AgreePrice: Agree a price.
+//
+// Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the
+// response shows the difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid,
+// which needs `refunds:write`, and a higher one is due at the hotel. 422 if it is the present price.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FoliosAPI) AgreePrice(ctx context.Context, reservationID string, body *PriceAgreement, params *AgreePriceParams, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/agree-price", reservationID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CorrectExternalAmount: Correct an amount of a portal or a former system.
+//
+// Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be
+// paid back. A `fee` or a `collected` amount closes the task `portal_amount`, and stands until the portal states
+// another. No card is charged or refunded. A reservation without such an amount gets 409. For the money of a
+// former system, people need a recent sign-in. Repeating it changes nothing. `If-Match` and `ETag` have the
+// version of the reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CorrectExternalAmount(ctx context.Context, reservationID string, body *ExternalAmountCorrect, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/correct-external-amount", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateDiscount: Give a discount.
+//
+// It lowers its lines and their taxes in proportion, follows them to another payer, and lapses with them. If
+// they were paid, the balance becomes negative until staff refunds it. `If-Match` and `ETag` have the version of
+// the reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CreateDiscount(ctx context.Context, reservationID string, body *FolioDiscountCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/discounts", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateExtra: Post an extra or an article to a folio.
+//
+// As `createFolioLine`, with the name, the price and the tax from the hotel's price list.
+//
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CreateExtra(ctx context.Context, reservationID string, body *FolioExtraCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/extras", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateLine: Post a charge to a folio.
+//
+// It becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
+// `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is
+// `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A `reference` that you have used with other
+// content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CreateLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateTaxWaiver: Waive tourist tax.
+//
+// It covers the nights that the stay has now: post it again after an extension. Each payer of the taxes gets a
+// `discount` line, and the response is the first. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CreateTaxWaiver(ctx context.Context, reservationID string, body *FolioTaxWaiverCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/tax-waivers", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateWriteOff: Write off a balance.
+//
+// Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they
+// are. A payment that comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts
+// are written off on its account. People need a recent sign-in. `If-Match` and `ETag` have the version of the
+// reservation.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) CreateWriteOff(ctx context.Context, reservationID string, body *WriteOffCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/write-offs", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ExplainRefund: Explain a refund.
+//
+// A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected
+// automatically. This makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) ExplainRefund(ctx context.Context, reservationID string, body *RefundExplain, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/explain-refund", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get the folio of a reservation.
+//
+// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
+// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose
+// payer is the guest of a room.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FoliosAPI) Get(ctx context.Context, reservationID string, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/folio", reservationID),
+	}, options)
+}
+
+// GetBillParams are the parameters of Folios.GetBill.
+type GetBillParams struct {
+	// `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
+	Payer string
+}
+
+func (params *GetBillParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "payer", params.Payer)
+	}
+	return query
+}
+
+// GetBill: Get the bill as PDF.
+//
+// One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is
+// marked as no tax document, takes no invoice number, and is also available while invoices are turned off. A
+// hold has none.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FoliosAPI) GetBill(ctx context.Context, reservationID string, params *GetBillParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/bill.pdf", reservationID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetLine: Get a line of a folio.
+//
+// Without `reservations:read`, only your own lines are found.
+//
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) GetLine(ctx context.Context, reservationID string, lineNumber int32, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}", reservationID, lineNumber),
+	}, options)
+}
+
+// ListFolioLinesParams are the parameters of Folios.ListLines.
+type ListFolioLinesParams struct {
+	// Only with this `date` or a later one
+	From string
+	// Only with this `date` or an earlier one
+	To string
+	// Only if posted at or after this instant, or if its invoice has changed since
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListFolioLinesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListLines: List the folio lines of a hotel.
+//
+// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which
+// their reservations last changed. `reservation_id` and `line_number` identify a line. Only its `invoice_id`
+// ever changes.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *FoliosAPI) ListLines(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) (*FolioLinePage, error) {
+	return send[FolioLinePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/folio-lines", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListLinesAll returns what ListLines returns, from all pages. Pages are read when they are needed.
+func (group *FoliosAPI) ListLinesAll(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) *Iterator[FolioLine] {
+	var next ListFolioLinesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[FolioLine]{next: func(cursor string) (*page[FolioLine], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListLines(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[FolioLine]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// MoveLines: Move charges to another payer.
+//
+// Each gets a reversal and a copy with `moved_from_line_number`. Payments, and charges on a valid invoice,
+// cannot move. Discounts go with their charges. A payer who has paid for the charges is then owed that money: it
+// is refunded only when staff refunds the payment. 409 `not-payable` while a payment is open. Repeating it
+// changes nothing. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *FoliosAPI) MoveLines(ctx context.Context, reservationID string, body *FolioLinesMove, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/move-lines", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ReverseLine: Reverse a line of a folio.
+//
+// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
+// lines get 409 `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off
+// needs `refunds:write`. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
+// reservation.
+//
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) ReverseLine(ctx context.Context, reservationID string, lineNumber int32, body *CorrectionReason, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse", reservationID, lineNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SetRouting: Set the payers of new charges.
+//
+// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so
+// far are moved as by `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *FoliosAPI) SetRouting(ctx context.Context, reservationID string, body *FolioRoutingCreate, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/folio/routing", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// SplitLine: Split a charge.
+//
+// An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes
+// and its discounts. A night or an extra stays whole and needs another `payer`: two lines of the kind `share`
+// pass `amount` to that payer, up to what its discounts have left. They follow the charge and lapse with it, and
+// reversing either takes both back. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing
+// is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *FoliosAPI) SplitLine(ctx context.Context, reservationID string, lineNumber int32, body *FolioLineSplit, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/split", reservationID, lineNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// WaiveFees: Waive unpaid fees.
+//
+// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
+// changes nothing.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *FoliosAPI) WaiveFees(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/waive-fees", reservationID),
+		keyed:  true,
+	}, options)
+}
+
+// FrontDeskAPI has the operations of this group.
+type FrontDeskAPI struct{ client *Client }
+
+// CheckIn: Check a guest in.
+//
+// Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out
+// date, the hotel's local time; otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is
+// dirty, still occupied or missing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
+		keyed:  true,
+	}, options)
+}
+
+// CheckOutParams are the parameters of FrontDesk.CheckOut.
+type CheckOutParams struct {
+	// If true, nothing changes: the response shows the reservation as it would be
+	DryRun *bool
+}
+
+func (params *CheckOutParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// CheckOut: Check a guest out.
+//
+// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from
+// `departed_on` on are released and taken off the folio, with their tourist taxes. They incur the fee of the
+// cancellation policy, unless the body sets another. The rest is refunded at the end of the hotel's day. After
+// the stay, a confirmed reservation can be checked out too: its check-in was not recorded. `warnings` has the
+// code `open_balance` if an amount is still due. A guest who is still checked in after the day of departure gets
+// 409 `overstayed`: extend the stay first, or send `keep_price`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, params *CheckOutParams, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// GetEmergencyList: Get the emergency list as PDF.
+//
+// For working while the server is down: the guests in house, the next departures and the arrivals of the next
+// three days, with their rooms, phone numbers and balances, and the state of each room. Set the hotel's
+// `emergency_list_time` to have it mailed daily. With the numbers of many guests, it needs a recent sign-in.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) GetEmergencyList(ctx context.Context, hotelID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/emergency-list.pdf", hotelID),
+	}, options)
+}
+
+// GetNightAudit: Get the night audit.
+//
+// A business day ends by itself, at the hotel's `day_end_time`. This lists the decisions that are left: guests
+// who have neither arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked
+// nights.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) GetNightAudit(ctx context.Context, hotelID string, options ...Option) (*NightAudit, error) {
+	return send[NightAudit](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/night-audit", hotelID),
+	}, options)
+}
+
+// GetRegisterCsvParams are the parameters of FrontDesk.GetRegisterCsv.
+type GetRegisterCsvParams struct {
+	// The first date of arrival
+	// Required.
+	From string
+	// The last date of arrival, included
+	// Required.
+	To string
+}
+
+func (params *GetRegisterCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetRegisterCsv: Get the guest register as CSV.
+//
+// One file with the entries of `listRegister`, and a row for each person.
+//
+// Scope: `desk:write` or `exports:read` or `hotel:manage`.
+func (group *FrontDeskAPI) GetRegisterCsv(ctx context.Context, hotelID string, params *GetRegisterCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/register.csv", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetTapeChartParams are the parameters of FrontDesk.GetTapeChart.
+type GetTapeChartParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetTapeChartParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetTapeChart: Get the tape chart.
+//
+// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) GetTapeChart(ctx context.Context, hotelID string, params *GetTapeChartParams, options ...Option) (*TapeChart, error) {
+	return send[TapeChart](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/tape-chart", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListArrivalsParams are the parameters of FrontDesk.ListArrivals.
+type ListArrivalsParams struct {
+	// The hotel's local date
+	// Required.
+	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListArrivalsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListArrivals: List the arrivals of a date.
+//
+// The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are
+// included.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListArrivals(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/arrivals", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListArrivalsAll returns what ListArrivals returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListArrivalsAll(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) *Iterator[HotelStay] {
+	var next ListArrivalsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListArrivals(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListDeparturesParams are the parameters of FrontDesk.ListDepartures.
+type ListDeparturesParams struct {
+	// The hotel's local date
+	// Required.
+	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListDeparturesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListDepartures: List the departures of a date.
+//
+// The stays with this date of departure, one for each room. Early departures are included.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListDepartures(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/departures", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListDeparturesAll returns what ListDepartures returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListDeparturesAll(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) *Iterator[HotelStay] {
+	var next ListDeparturesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListDepartures(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListDepositsParams are the parameters of FrontDesk.ListDeposits.
+type ListDepositsParams struct {
+	// Only those that were due before the hotel's business date
+	Overdue *bool
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListDepositsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "overdue", params.Overdue)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListDeposits: List unpaid deposits.
+//
+// Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`,
+// its `amount` and the payment method `bank_transfer`. An overdue deposit cancels nothing.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListDeposits(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/deposits", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListDepositsAll returns what ListDeposits returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListDepositsAll(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) *Iterator[Reservation] {
+	var next ListDepositsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListDeposits(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListInHouseParams are the parameters of FrontDesk.ListInHouse.
+type ListInHouseParams struct {
+	// The hotel's local date
+	// Required.
+	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListInHouseParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListInHouse: List the in-house guests of a date.
+//
+// For today, the stays that are checked in now: with those who leave today or stay past their departure, and
+// without those who have not arrived. For another date, the stays that include its night.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListInHouse(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/in-house", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListInHouseAll returns what ListInHouse returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListInHouseAll(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) *Iterator[HotelStay] {
+	var next ListInHouseParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListInHouse(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListOptionsParams are the parameters of FrontDesk.ListOptions.
+type ListOptionsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListOptionsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListOptions: List open options.
+//
+// The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and
+// cancel it to release its rooms.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListOptions(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/options", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListOptionsAll returns what ListOptions returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListOptionsAll(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) *Iterator[Reservation] {
+	var next ListOptionsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOptions(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListOverdueArrivalsParams are the parameters of FrontDesk.ListOverdueArrivals.
+type ListOverdueArrivalsParams struct {
+	// The hotel's local date
+	// Required.
+	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListOverdueArrivalsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListOverdueArrivals: List overdue arrivals.
+//
+// For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They
+// stay so until staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListOverdueArrivals(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/overdue-arrivals", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListOverdueArrivalsAll returns what ListOverdueArrivals returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) *Iterator[HotelStay] {
+	var next ListOverdueArrivalsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOverdueArrivals(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListPaymentRequestsParams are the parameters of FrontDesk.ListPaymentRequests.
+type ListPaymentRequestsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPaymentRequestsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListPaymentRequests: List unpaid payment links.
+//
+// Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff
+// has sent a link.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *FrontDeskAPI) ListPaymentRequests(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/payment-requests", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListPaymentRequestsAll returns what ListPaymentRequests returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListPaymentRequestsAll(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) *Iterator[Reservation] {
+	var next ListPaymentRequestsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListPaymentRequests(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListRegisterParams are the parameters of FrontDesk.ListRegister.
+type ListRegisterParams struct {
+	// The first date of arrival
+	// Required.
+	From string
+	// The last date of arrival, included
+	// Required.
+	To string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRegisterParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRegister: List the guest register.
+//
+// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were
+// cancelled or did not come have no entry. Numbers of documents, and the addresses of many people, need a recent
+// sign-in and are in the security log.
+//
+// Scope: `desk:write` or `exports:read` or `hotel:manage`.
+func (group *FrontDeskAPI) ListRegister(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) (*RegisterEntryPage, error) {
+	return send[RegisterEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/register", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRegisterAll returns what ListRegister returns, from all pages. Pages are read when they are needed.
+func (group *FrontDeskAPI) ListRegisterAll(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) *Iterator[RegisterEntry] {
+	var next ListRegisterParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[RegisterEntry]{next: func(cursor string) (*page[RegisterEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRegister(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[RegisterEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// NoShow: Mark a reservation as a no-show.
+//
+// For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs
+// the cancellation fee at that time, and releases the rooms. The rest is refunded at the end of the day, because
+// until then the no-show can be undone.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+		keyed:  true,
+	}, options)
+}
+
+// SendKeys: Send a guest the keys.
+//
+// Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from
+// two days before arrival, once the stay is paid or guaranteed. Until then the night audit has the task
+// `keys_withheld` on the day of arrival. 422 if the hotel has no such text, or the guest has no address.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) SendKeys(ctx context.Context, reservationID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/send-keys", reservationID),
+		keyed:  true,
+	}, options)
+}
+
+// UndoCheckIn: Undo a check-in.
+//
+// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
+// nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) UndoCheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
+	}, options)
+}
+
+// UndoCheckOut: Undo a check-out.
+//
+// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was
+// no check-in. Nights that an early departure released are taken again if they are free; otherwise 409
+// `sold-out` with the `night`, and nothing changes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
+	}, options)
+}
+
+// UndoNoShow: Undo a no-show.
+//
+// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept
+// or refunded. Its nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and
+// nothing changes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *FrontDeskAPI) UndoNoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+	}, options)
+}
+
+// GroupsAPI has the operations of this group.
+type GroupsAPI struct{ client *Client }
+
+// Get: Get a group.
+//
+// Its leader, its replicas, and any problems.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *GroupsAPI) Get(ctx context.Context, service string, shard int32, options ...Option) (*ClusterGroup, error) {
+	return send[ClusterGroup](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/groups/{service}/{shard}", service, shard),
+	}, options)
+}
+
+// ListGroupsParams are the parameters of Groups.List.
+type ListGroupsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGroupsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List groups.
+//
+// All groups with their replicas, sorted by name.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *GroupsAPI) List(ctx context.Context, params *ListGroupsParams, options ...Option) (*ClusterGroupPage, error) {
+	return send[ClusterGroupPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/groups"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *GroupsAPI) ListAll(ctx context.Context, params *ListGroupsParams, options ...Option) *Iterator[ClusterGroup] {
+	var next ListGroupsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ClusterGroup]{next: func(cursor string) (*page[ClusterGroup], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ClusterGroup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Recover: Recover a group from one replica.
+//
+// For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group
+// grows from there. Entries that this replica does not have are lost. Refused while a majority can be reached,
+// and, unless it is forced, while another replica that can be reached has more entries.
+//
+// Scope: `cluster:manage`.
+func (group *GroupsAPI) Recover(ctx context.Context, service string, shard int32, body *GroupRecover, options ...Option) (*ClusterGroup, error) {
+	return send[ClusterGroup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/recover", service, shard),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ReleaseParked: Release a parked row.
+//
+// Retries a parked row of a group's outbox, or drops it permanently.
+//
+// Scope: `cluster:manage`.
+func (group *GroupsAPI) ReleaseParked(ctx context.Context, service string, shard int32, row int64, body *ParkedRowRelease, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/parked/{row}", service, shard, row),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SkipEntry: Skip a log entry.
+//
+// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
+// skipped command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is
+// parked. 404 unless a replica has stopped at this entry; 409 if another replica has applied it.
+//
+// Scope: `cluster:manage`.
+func (group *GroupsAPI) SkipEntry(ctx context.Context, service string, shard int32, index int64, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/entries/{index}/skip", service, shard, index),
+		keyed:  true,
+	}, options)
+}
+
+// Unpin: Unpin a group.
+//
+// Automatic balancing does not undo an operator's move until its group is unpinned.
+//
+// Scope: `cluster:manage`.
+func (group *GroupsAPI) Unpin(ctx context.Context, service string, shard int32, options ...Option) (*ClusterBalancing, error) {
+	return send[ClusterBalancing](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/unpin", service, shard),
+		keyed:  true,
+	}, options)
+}
+
+// GuestsAPI has the operations of this group.
+type GuestsAPI struct{ client *Client }
+
+// Create: Add a guest.
+//
+// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *GuestsAPI) Create(ctx context.Context, hotelID string, body *GuestRecordCreate, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/guests", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateNote: Add a note about a guest.
+//
+// Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *GuestsAPI) CreateNote(ctx context.Context, hotelID string, guestID string, body *NoteCreate, options ...Option) (*GuestNote, error) {
+	return send[GuestNote](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// DeleteNote: Remove a note about a guest.
+//
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *GuestsAPI) DeleteNote(ctx context.Context, hotelID string, guestID string, noteID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/notes/{note_id}", hotelID, guestID, noteID),
+	}, options)
+}
+
+// Get: Get a guest.
+//
+// The id of a record that was merged into another one returns that one, with its own `id`.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *GuestsAPI) Get(ctx context.Context, hotelID string, guestID string, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}", hotelID, guestID),
+	}, options)
+}
+
+// GetNote: Get a note about a guest.
+//
+// 404 once it is removed.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *GuestsAPI) GetNote(ctx context.Context, hotelID string, guestID string, noteID string, options ...Option) (*GuestNote, error) {
+	return send[GuestNote](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/notes/{note_id}", hotelID, guestID, noteID),
+	}, options)
+}
+
+// ListGuestsParams are the parameters of Guests.List.
+type ListGuestsParams struct {
+	// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone
+	// number in national or international form, the email address, a booking number, or the room of a guest in house
+	Q string
+	// Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of
+	// records: only `exportPersonalData` and `erasePersonalData` take them
+	InRegister *bool
+	// Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or
+	// `in_register`
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "q", params.Q)
+		set(query, "in_register", params.InRegister)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List or find guests.
+//
+// Without `q`, all guests by name. A page of a search can be short and still have a next page.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *GuestsAPI) List(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) (*GuestItemPage, error) {
+	return send[GuestItemPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/guests", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *GuestsAPI) ListAll(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) *Iterator[GuestItem] {
+	var next ListGuestsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[GuestItem]{next: func(cursor string) (*page[GuestItem], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[GuestItem]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListGuestNotesParams are the parameters of Guests.ListNotes.
+type ListGuestNotesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestNotesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListNotes: List the notes about a guest.
+//
+// The oldest first.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *GuestsAPI) ListNotes(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) (*GuestNotePage, error) {
+	return send[GuestNotePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListNotesAll returns what ListNotes returns, from all pages. Pages are read when they are needed.
+func (group *GuestsAPI) ListNotesAll(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) *Iterator[GuestNote] {
+	var next ListGuestNotesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[GuestNote]{next: func(cursor string) (*page[GuestNote], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListNotes(ctx, hotelID, guestID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[GuestNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListGuestReservationsParams are the parameters of Guests.ListReservations.
+type ListGuestReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListReservations: List the reservations of a guest.
+//
+// Those that the guest has made or has a room in, the latest check-out first.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *GuestsAPI) ListReservations(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/reservations", hotelID, guestID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListReservationsAll returns what ListReservations returns, from all pages. Pages are read when they are needed.
+func (group *GuestsAPI) ListReservationsAll(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListGuestReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListReservations(ctx, hotelID, guestID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Merge: Merge a duplicate into a guest.
+//
+// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those
+// that they lack. The id of the duplicate then stands for the guest. It cannot be undone, and repeating it
+// changes nothing. 422 if the duplicate has more than 200 reservations: merge the other way round.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *GuestsAPI) Merge(ctx context.Context, hotelID string, guestID string, body *GuestMerge, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}/merge", hotelID, guestID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Update: Change a guest.
+//
+// The guest's reservations keep their own contact details, to which their mails are sent.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *GuestsAPI) Update(ctx context.Context, hotelID string, guestID string, body *GuestRecordUpdate, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/guests/{guest_id}", hotelID, guestID),
+		body:   optional(body),
+	}, options)
+}
+
 // HotelsAPI has the operations of this group.
 type HotelsAPI struct{ client *Client }
 
+// CloseLostPeriod: Close the lost period.
+//
+// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that
+// are over then close for good. Without a lost period it changes nothing.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *HotelsAPI) CloseLostPeriod(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/lost-period/close", hotelID),
+		keyed:  true,
+	}, options)
+}
+
+// Create: Create a hotel.
+//
+// With its room types and rate plans. The id follows from the `reference`, which must be new: 409
+// `reference-taken` otherwise.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *HotelsAPI) Create(ctx context.Context, body *HotelCreate, options ...Option) (*Hotel, error) {
+	return send[Hotel](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels"),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // Get: Get a hotel.
 //
-// Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+// With all of its room types and rate plans, including those that are off sale.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *HotelsAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Hotel, error) {
 	return send[Hotel](ctx, group.client, call{
 		method: http.MethodGet,
@@ -1418,46 +4801,39 @@ func (group *HotelsAPI) Get(ctx context.Context, hotelID string, options ...Opti
 	}, options)
 }
 
+// GetTaxChange: Get the progress of a change of taxes.
+//
+// After a hotel's taxes have changed, its reservations get the new rates in batches. Each one that changes has
+// its usual events.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *HotelsAPI) GetTaxChange(ctx context.Context, hotelID string, options ...Option) (*TaxChange, error) {
+	return send[TaxChange](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/tax-change", hotelID),
+	}, options)
+}
+
+// ImportAll: Import hotels.
+//
+// Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one
+// result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
+// body may have one JSON object on each line (NDJSON, `application/x-ndjson`).
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *HotelsAPI) ImportAll(ctx context.Context, body []HotelCreate, options ...Option) (*ImportResults, error) {
+	return send[ImportResults](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/import"),
+		body:   body,
+		keyed:  true,
+	}, options)
+}
+
 // ListHotelsParams are the parameters of Hotels.List.
 type ListHotelsParams struct {
-	// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
-	// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
-	// required.
-	City string
-	// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
-	Near string
-	// The radius around `near`, in kilometres. The default is 25.
-	RadiusKm float64
-	// The check-in date. Requires `check_out`.
-	CheckIn string
-	// The check-out date, at most 60 nights after `check_in`.
-	CheckOut string
-	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
-	// each room if there are more rooms.
-	Guests int32
-	// In place of `guests`: the number of adults, to which the `children` are added.
-	Adults int32
-	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
-	Children string
-	// The number of rooms, all of one room type.
-	Rooms int32
-	// The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest
-	// price of a night.
-	MinPrice int64
-	// The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest
-	// price of a night.
-	MaxPrice int64
-	// The accepted numbers of stars, separated by commas, such as `4,5`.
-	Stars string
-	// The required amenities, separated by commas, such as `wifi,pool`.
-	Amenities string
-	// Whether only offers are considered whose cancellation is free until a later time than now. Without dates,
-	// hotels with such a rate plan are returned.
-	FreeCancellation *bool
-	// Whether the response has `count`, the number of hotels on all pages.
-	Count *bool
-	// The sort order. The default is `recommended`.
-	Sort HotelSort
+	// Only if changed at or after this instant.
+	UpdatedSince time.Time
 	// The maximum number of items of the page.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -1467,36 +4843,25 @@ type ListHotelsParams struct {
 func (params *ListHotelsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
-		set(query, "city", params.City)
-		set(query, "near", params.Near)
-		set(query, "radius_km", params.RadiusKm)
-		set(query, "check_in", params.CheckIn)
-		set(query, "check_out", params.CheckOut)
-		set(query, "guests", params.Guests)
-		set(query, "adults", params.Adults)
-		set(query, "children", params.Children)
-		set(query, "rooms", params.Rooms)
-		set(query, "min_price", params.MinPrice)
-		set(query, "max_price", params.MaxPrice)
-		set(query, "stars", params.Stars)
-		set(query, "amenities", params.Amenities)
-		set(query, "free_cancellation", params.FreeCancellation)
-		set(query, "count", params.Count)
-		set(query, "sort", params.Sort)
+		set(query, "updated_since", params.UpdatedSince)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
 
-// List: List hotels of a place.
+// List: List your hotels.
 //
-// With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
-// mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels
-// with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
-// best rated or the nearest ones.
-func (group *HotelsAPI) List(ctx context.Context, params *ListHotelsParams, options ...Option) (*HotelList, error) {
-	return send[HotelList](ctx, group.client, call{
+// Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked.
+// Their settings are in `getHotel`.
+//
+// Scope: `hotel:read` or `rates:read` or `promotions:read` or `rooms:read` or `stays:read` or
+// `reservations:read` or `payments:read` or `folio:write` or `invoices:read` or `reports:read` or `feeds:read`
+// or `imports:write` or `privacy:write` or `staff:read` or `bank_details:write` or `hotel:write` or
+// `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or
+// `channel:write` or `feeds:write` or `connections:write` or `exports:read` or `hotel:manage` or `staff:write`.
+func (group *HotelsAPI) List(ctx context.Context, params *ListHotelsParams, options ...Option) (*HotelSummaryPage, error) {
+	return send[HotelSummaryPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels"),
 		query:  params.query(),
@@ -1504,12 +4869,12 @@ func (group *HotelsAPI) List(ctx context.Context, params *ListHotelsParams, opti
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *HotelsAPI) ListAll(ctx context.Context, params *ListHotelsParams, options ...Option) *Iterator[HotelItem] {
+func (group *HotelsAPI) ListAll(ctx context.Context, params *ListHotelsParams, options ...Option) *Iterator[HotelSummary] {
 	var next ListHotelsParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[HotelItem]{next: func(cursor string) (*page[HotelItem], error) {
+	return &Iterator[HotelSummary]{next: func(cursor string) (*page[HotelSummary], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
@@ -1517,55 +4882,723 @@ func (group *HotelsAPI) ListAll(ctx context.Context, params *ListHotelsParams, o
 		if err != nil {
 			return nil, err
 		}
-		return &page[HotelItem]{items: result.Items, cursor: result.NextCursor}, nil
+		return &page[HotelSummary]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
-// ListNightPricesParams are the parameters of Hotels.ListNightPrices.
-type ListNightPricesParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
-	// each room if there are more rooms.
-	Guests int32
-	// In place of `guests`: the number of adults, to which the `children` are added.
-	Adults int32
-	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
-	Children string
-	// The number of rooms, all of one room type.
-	Rooms int32
+// ReviewSurge: Review a surge of reservations.
+//
+// Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its
+// guest is notified, and `reinstateReservation` takes it back. Reservations that are not in that list, for
+// example because they were paid since, stay as they are.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *HotelsAPI) ReviewSurge(ctx context.Context, hotelID string, body *SurgeReview, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/surge/review", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
 }
 
-func (params *ListNightPricesParams) query() url.Values {
+// UpdateHotelParams are the parameters of Hotels.Update.
+type UpdateHotelParams struct {
+	// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get
+	// other taxes
+	DryRun *bool
+}
+
+func (params *UpdateHotelParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "guests", params.Guests)
-		set(query, "adults", params.Adults)
-		set(query, "children", params.Children)
-		set(query, "rooms", params.Rooms)
+		set(query, "dry_run", params.DryRun)
 	}
 	return query
 }
 
-// ListNightPrices: List the lowest prices of a hotel by night.
+// Update: Change a hotel.
 //
-// One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because
-// all of them are in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
-func (group *HotelsAPI) ListNightPrices(ctx context.Context, hotelID string, params *ListNightPricesParams, options ...Option) (*HotelNightPage, error) {
-	return send[HotelNightPage](ctx, group.client, call{
+// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
+// taxes also apply to the open nights and extras of existing reservations, within about a minute: see
+// `getTaxChange`.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *HotelsAPI) Update(ctx context.Context, hotelID string, body *HotelUpdate, params *UpdateHotelParams, options ...Option) (*Hotel, error) {
+	return send[Hotel](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}", hotelID),
+		query:  params.query(),
+		body:   optional(body),
+	}, options)
+}
+
+// HousekeepingAPI has the operations of this group.
+type HousekeepingAPI struct{ client *Client }
+
+// CloseRoomFault: Close a fault of a room.
+//
+// Without `desk:write`, only your own can be closed. Repeating it changes nothing.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *HousekeepingAPI) CloseRoomFault(ctx context.Context, hotelID string, roomID string, body *RoomFaultReport, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/close-fault", hotelID, roomID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// GetHeadCountsParams are the parameters of Housekeeping.GetHeadCounts.
+type GetHeadCountsParams struct {
+	// The date on which the night begins
+	// Required.
+	Date string
+}
+
+func (params *GetHeadCountsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date", params.Date)
+	}
+	return query
+}
+
+// GetHeadCounts: Get the head counts of a night.
+//
+// The people in each room, with their cots, meals and extras. The breakfast list of a morning is that of the
+// night before.
+//
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *HousekeepingAPI) GetHeadCounts(ctx context.Context, hotelID string, params *GetHeadCountsParams, options ...Option) (*HeadCounts, error) {
+	return send[HeadCounts](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/hotels/{hotel_id}/prices", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/head-counts", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
-// ListOffersParams are the parameters of Hotels.ListOffers.
+// GetMinibar: Get the minibar of a room.
+//
+// The articles, and the stays that can be charged for them. It names no guest and no reservation.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *HousekeepingAPI) GetMinibar(ctx context.Context, hotelID string, roomID string, options ...Option) (*Minibar, error) {
+	return send[Minibar](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/minibar", hotelID, roomID),
+	}, options)
+}
+
+// ListRoomFaultsParams are the parameters of Housekeeping.ListRoomFaults.
+type ListRoomFaultsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRoomFaultsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRoomFaults: List the faults of rooms.
+//
+// Those that are open, by the number of their room.
+//
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *HousekeepingAPI) ListRoomFaults(ctx context.Context, hotelID string, params *ListRoomFaultsParams, options ...Option) (*RoomFaultPage, error) {
+	return send[RoomFaultPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/room-faults", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRoomFaultsAll returns what ListRoomFaults returns, from all pages. Pages are read when they are needed.
+func (group *HousekeepingAPI) ListRoomFaultsAll(ctx context.Context, hotelID string, params *ListRoomFaultsParams, options ...Option) *Iterator[RoomFault] {
+	var next ListRoomFaultsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[RoomFault]{next: func(cursor string) (*page[RoomFault], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRoomFaults(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[RoomFault]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// PostMinibar: Post articles of a minibar.
+//
+// Charges them to a stay at their listed prices, all or none. Send an `Idempotency-Key`, so that a retry does
+// not charge twice.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *HousekeepingAPI) PostMinibar(ctx context.Context, hotelID string, roomID string, body *MinibarPosting, options ...Option) (*Minibar, error) {
+	return send[Minibar](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/minibar/post", hotelID, roomID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ReportRoomFault: Report a fault of a room.
+//
+// The front desk sees it among its tasks. The room stays on sale, and has at most 10 faults. Repeating it
+// changes nothing.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *HousekeepingAPI) ReportRoomFault(ctx context.Context, hotelID string, roomID string, body *RoomFaultReport, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/report-fault", hotelID, roomID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ReverseMinibarLine: Reverse an article of a minibar.
+//
+// 409 `not-reversible` unless its line is `reversible`. The front desk corrects others with `reverseFolioLine`.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *HousekeepingAPI) ReverseMinibarLine(ctx context.Context, hotelID string, roomID string, lineNumber int32, body *MinibarReversal, options ...Option) (*Minibar, error) {
+	return send[Minibar](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/minibar/lines/{line_number}/reverse", hotelID, roomID, lineNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// InvoicesAPI has the operations of this group.
+type InvoicesAPI struct{ client *Client }
+
+// Cancel: Cancel an invoice with a credit note.
+//
+// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
+// does not change. Repeating it returns the same credit note.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *InvoicesAPI) Cancel(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/invoices/{invoice_id}/credit-note", invoiceID),
+		keyed:  true,
+	}, options)
+}
+
+// Create: Issue an invoice.
+//
+// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
+// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. It replaces the
+// `simplified` invoices of these charges, which get credit notes, and is mailed to its payer. Without a `vat_id`
+// of the hotel it is a plain bill.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *InvoicesAPI) Create(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get an invoice or a credit note.
+//
+// Returns it as data. It is also available as PDF and as XML.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) Get(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}", invoiceID),
+	}, options)
+}
+
+// GetDocument: Get an invoice as PDF.
+//
+// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) GetDocument(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}/invoice.pdf", invoiceID),
+	}, options)
+}
+
+// GetUninvoicedCharges: Get the charges without an invoice.
+//
+// For staff: each payer's sum, and the detail without which its invoice is withheld. Set the hotel's `vat_id`,
+// or call `createInvoice` with a `buyer`.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *InvoicesAPI) GetUninvoicedCharges(ctx context.Context, reservationID string, options ...Option) (*UninvoicedCharges, error) {
+	return send[UninvoicedCharges](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/uninvoiced-charges", reservationID),
+	}, options)
+}
+
+// GetXml: Get an invoice as XML.
+//
+// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) GetXml(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}/invoice.xml", invoiceID),
+	}, options)
+}
+
+// ListInvoicesParams are the parameters of Invoices.List.
+type ListInvoicesParams struct {
+	// Only those with an open amount
+	OnlyOpen *bool
+	// Only if issued on or after this date
+	From string
+	// Only if issued on or before this date
+	To string
+	// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "only_open", params.OnlyOpen)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the invoices of a hotel.
+//
+// With their credit notes, the newest first; with `updated_since`, the latest change first.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) List(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) (*InvoicePage, error) {
+	return send[InvoicePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/invoices", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *InvoicesAPI) ListAll(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) *Iterator[Invoice] {
+	var next ListInvoicesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListReservationInvoicesParams are the parameters of Invoices.ListForReservation.
+type ListReservationInvoicesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListReservationInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListForReservation: List the invoices of a reservation.
+//
+// With their credit notes, in the order of their issue.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) ListForReservation(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) (*InvoicePage, error) {
+	return send[InvoicePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListForReservationAll returns what ListForReservation returns, from all pages. Pages are read when they are needed.
+func (group *InvoicesAPI) ListForReservationAll(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) *Iterator[Invoice] {
+	var next ListReservationInvoicesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListForReservation(ctx, reservationID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListUninvoicedReservationsParams are the parameters of Invoices.ListUninvoicedReservations.
+type ListUninvoicedReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListUninvoicedReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListUninvoicedReservations: List reservations without an invoice.
+//
+// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones,
+// those that ended before the hotel was moved to this server, those of erased guests, and those whose invoice
+// would have lacked the hotel's `vat_id` or a required address. The oldest come first. `getUninvoicedCharges`
+// names the detail. Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty
+// while invoices are turned off.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *InvoicesAPI) ListUninvoicedReservations(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/uninvoiced-reservations", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListUninvoicedReservationsAll returns what ListUninvoicedReservations returns, from all pages. Pages are read when they are needed.
+func (group *InvoicesAPI) ListUninvoicedReservationsAll(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListUninvoicedReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListUninvoicedReservations(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// MovesAPI has the operations of this group.
+type MovesAPI struct{ client *Client }
+
+// Cancel: Cancel a move.
+//
+// Possible until the move is switching. Added replicas are removed again.
+//
+// Scope: `cluster:manage`.
+func (group *MovesAPI) Cancel(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/moves/{move_id}/cancel", moveID),
+		keyed:  true,
+	}, options)
+}
+
+// Create: Move a replica, or leadership.
+//
+// Starts the move; it continues in the background while the group serves. Repeating the request while the move
+// is active returns the same move.
+//
+// Scope: `cluster:manage`.
+func (group *MovesAPI) Create(ctx context.Context, body *ReplicaMoveCreate, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/moves"),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a move.
+//
+// Read it again until `phase` is `done`, `failed` or `cancelled`.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *MovesAPI) Get(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/moves/{move_id}", moveID),
+	}, options)
+}
+
+// ListMovesParams are the parameters of Moves.List.
+type ListMovesParams struct {
+	// Only moves that have not ended
+	Active *bool
+	// Only if their phase changed at or after this instant.
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListMovesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "active", params.Active)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List moves.
+//
+// Newest first; old moves that have ended are dropped. A single node has none.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *MovesAPI) List(ctx context.Context, params *ListMovesParams, options ...Option) (*ReplicaMovePage, error) {
+	return send[ReplicaMovePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/moves"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *MovesAPI) ListAll(ctx context.Context, params *ListMovesParams, options ...Option) *Iterator[ReplicaMove] {
+	var next ListMovesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ReplicaMove]{next: func(cursor string) (*page[ReplicaMove], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ReplicaMove]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// NodesAPI has the operations of this group.
+type NodesAPI struct{ client *Client }
+
+// DecommissionNodeParams are the parameters of Nodes.Decommission.
+type DecommissionNodeParams struct {
+	// Only return the plan
+	DryRun *bool
+}
+
+func (params *DecommissionNodeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Decommission: Remove a node permanently.
+//
+// Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no
+// other node can take the replicas and groups would be left without a spare one; a dry run lists these groups.
+//
+// Scope: `cluster:manage`.
+func (group *NodesAPI) Decommission(ctx context.Context, node string, body *NodeDrain, params *DecommissionNodeParams, options ...Option) (*NodeDrainResult, error) {
+	return send[NodeDrainResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/decommission", node),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// DrainNodeParams are the parameters of Nodes.Drain.
+type DrainNodeParams struct {
+	// Only return the plan
+	DryRun *bool
+}
+
+func (params *DrainNodeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Drain: Drain a node.
+//
+// Leadership moves off the node at once, and replicas where another node can take them. The response lists the
+// replicas that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is
+// forced if a group would lose its majority without the node, or the last spare replica while another one is
+// missing; a dry run lists these groups.
+//
+// Scope: `cluster:manage`.
+func (group *NodesAPI) Drain(ctx context.Context, node string, body *NodeDrain, params *DrainNodeParams, options ...Option) (*NodeDrainResult, error) {
+	return send[NodeDrainResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/drain", node),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a node.
+//
+// Also one that was decommissioned.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *NodesAPI) Get(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
+	return send[ClusterNode](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/nodes/{node}", node),
+	}, options)
+}
+
+// Kill: Kill a node to try out a failure.
+//
+// Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that
+// kills itself does not respond.
+//
+// Scope: `cluster:manage`.
+func (group *NodesAPI) Kill(ctx context.Context, node string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/kill", node),
+		keyed:  true,
+	}, options)
+}
+
+// ListNodesParams are the parameters of Nodes.List.
+type ListNodesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListNodesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List nodes.
+//
+// Sorted by name, without decommissioned nodes.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *NodesAPI) List(ctx context.Context, params *ListNodesParams, options ...Option) (*ClusterNodePage, error) {
+	return send[ClusterNodePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/nodes"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *NodesAPI) ListAll(ctx context.Context, params *ListNodesParams, options ...Option) *Iterator[ClusterNode] {
+	var next ListNodesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ClusterNode]{next: func(cursor string) (*page[ClusterNode], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ClusterNode]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Start: Start a node that was killed.
+//
+// Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds
+// to take part again.
+//
+// Scope: `cluster:manage`.
+func (group *NodesAPI) Start(ctx context.Context, node string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/start", node),
+		keyed:  true,
+	}, options)
+}
+
+// Uncordon: Let a node take replicas again.
+//
+// Ends a drain.
+//
+// Scope: `cluster:manage`.
+func (group *NodesAPI) Uncordon(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
+	return send[ClusterNode](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/uncordon", node),
+		keyed:  true,
+	}, options)
+}
+
+// OffersAPI has the operations of this group.
+type OffersAPI struct{ client *Client }
+
+// ListOffersParams are the parameters of Offers.List.
 type ListOffersParams struct {
 	// The check-in date, local to the hotel
 	// Required.
@@ -1639,13 +5672,13 @@ func (params *ListOffersParams) query() url.Values {
 	return query
 }
 
-// ListOffers: List the offers of a hotel for a stay.
+// List: List the offers of a hotel for a stay.
 //
 // One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
 // and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
 // guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
 // see `parts`.
-func (group *HotelsAPI) ListOffers(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
+func (group *OffersAPI) List(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
 	return send[OfferPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels/{hotel_id}/offers", hotelID),
@@ -1653,8 +5686,8 @@ func (group *HotelsAPI) ListOffers(ctx context.Context, hotelID string, params *
 	}, options)
 }
 
-// ListOffersAll returns what ListOffers returns, from all pages. Pages are read when they are needed.
-func (group *HotelsAPI) ListOffersAll(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) *Iterator[Offer] {
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *OffersAPI) ListAll(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) *Iterator[Offer] {
 	var next ListOffersParams
 	if params != nil {
 		next = *params
@@ -1663,7 +5696,7 @@ func (group *HotelsAPI) ListOffersAll(ctx context.Context, hotelID string, param
 		if cursor != "" {
 			next.Cursor = cursor
 		}
-		result, err := group.ListOffers(ctx, hotelID, &next, options...)
+		result, err := group.List(ctx, hotelID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
@@ -1671,106 +5704,47 @@ func (group *HotelsAPI) ListOffersAll(ctx context.Context, hotelID string, param
 	}}
 }
 
-// ListReviewsParams are the parameters of Hotels.ListReviews.
-type ListReviewsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
+// ListNightPricesParams are the parameters of Offers.ListNightPrices.
+type ListNightPricesParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+	// each room if there are more rooms.
+	Guests int32
+	// In place of `guests`: the number of adults, to which the `children` are added.
+	Adults int32
+	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
+	Children string
+	// The number of rooms, all of one room type.
+	Rooms int32
 }
 
-func (params *ListReviewsParams) query() url.Values {
+func (params *ListNightPricesParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "guests", params.Guests)
+		set(query, "adults", params.Adults)
+		set(query, "children", params.Children)
+		set(query, "rooms", params.Rooms)
 	}
 	return query
 }
 
-// ListReviews: List the reviews of a hotel.
+// ListNightPrices: List the lowest prices of a hotel by night.
 //
-// Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then
-// it is the rating with which the hotel was imported.
-func (group *HotelsAPI) ListReviews(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) (*ReviewPage, error) {
-	return send[ReviewPage](ctx, group.client, call{
+// One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because
+// all of them are in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
+func (group *OffersAPI) ListNightPrices(ctx context.Context, hotelID string, params *ListNightPricesParams, options ...Option) (*HotelNightPage, error) {
+	return send[HotelNightPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/hotels/{hotel_id}/reviews", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/prices", hotelID),
 		query:  params.query(),
-	}, options)
-}
-
-// ListReviewsAll returns what ListReviews returns, from all pages. Pages are read when they are needed.
-func (group *HotelsAPI) ListReviewsAll(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) *Iterator[Review] {
-	var next ListReviewsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Review]{next: func(cursor string) (*page[Review], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListReviews(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Review]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// InvoicesAPI has the operations of this group.
-type InvoicesAPI struct{ client *Client }
-
-// Cancel: Cancel an invoice with a credit note.
-//
-// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
-// does not change. Repeating it returns the same credit note.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *InvoicesAPI) Cancel(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
-	return send[Invoice](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/invoices/{invoice_id}/credit-note", invoiceID),
-		keyed:  true,
-	}, options)
-}
-
-// Get: Get an invoice or a credit note.
-//
-// Returns it as data. It is also available as PDF and as XML.
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *InvoicesAPI) Get(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
-	return send[Invoice](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/invoices/{invoice_id}", invoiceID),
-	}, options)
-}
-
-// GetDocument: Get an invoice as PDF.
-//
-// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *InvoicesAPI) GetDocument(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/invoices/{invoice_id}/invoice.pdf", invoiceID),
-	}, options)
-}
-
-// GetXml: Get an invoice as XML.
-//
-// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *InvoicesAPI) GetXml(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/invoices/{invoice_id}/invoice.xml", invoiceID),
 	}, options)
 }
 
@@ -1822,6 +5796,25 @@ func (group *PaymentsAPI) Cancel(ctx context.Context, paymentID string, options 
 	}, options)
 }
 
+// ChargeSavedCard: Charge the saved card.
+//
+// After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
+// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+//
+// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
+// incidentals up to the hotel's `card_incidentals_max_amount`. More is refused with 409 `not-payable`, which
+// names the `chargeable` amount. Each charge is in the security log.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PaymentsAPI) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/charge", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // Create: Pay for a reservation.
 //
 // Waits up to nine seconds for the bank, or as long as `Prefer: wait=SECONDS` allows if that is less. A declined
@@ -1840,8 +5833,8 @@ func (group *PaymentsAPI) Cancel(ctx context.Context, paymentID string, options 
 // A confirmed reservation can have any number of payments, each by card up to the amount that is due.
 //
 // Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`,
-// `bank_transfer` or the id of one of the property's `payment_methods`: any amount, also after a cancellation.
-// It confirms a held reservation, and an excess is credit. Cash that settles the balance to the property's
+// `bank_transfer` or the id of one of the hotel's `payment_methods`: any amount, also after a cancellation. It
+// confirms a held reservation, and an excess is credit. Cash that settles the balance to the hotel's
 // `cash_step_amount` has its difference written off.
 //
 // Scope: `payments:write` or `billing:write` or `hotel:manage`.
@@ -1849,23 +5842,6 @@ func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, optio
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments"),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateRefund: Refund a payment.
-//
-// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
-// needs `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken
-// itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
-// cancellations and changes.
-//
-// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-func (group *PaymentsAPI) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
-	return send[Refund](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/payments/{payment_id}/refunds", paymentID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -1898,19 +5874,6 @@ func (group *PaymentsAPI) Get(ctx context.Context, paymentID string, options ...
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments/{payment_id}", paymentID),
-	}, options)
-}
-
-// GetCreditNote: Get a refund receipt as PDF.
-//
-// The document that the guest got with the mail about the refund.
-//
-// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
-// `books:read` or `hotel:manage`.
-func (group *PaymentsAPI) GetCreditNote(ctx context.Context, paymentID string, number string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/payments/{payment_id}/credit-notes/{number}/credit-note.pdf", paymentID, number),
 	}, options)
 }
 
@@ -1993,56 +5956,6 @@ func (group *PaymentsAPI) ListAll(ctx context.Context, params *ListPaymentsParam
 	}}
 }
 
-// ListCreditNotesParams are the parameters of Payments.ListCreditNotes.
-type ListCreditNotesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListCreditNotesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListCreditNotes: List the refund receipts of a payment.
-//
-// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
-// returns the money of a refund later, another refund receipt `reverses` the first one.
-//
-// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
-// `books:read` or `hotel:manage`.
-func (group *PaymentsAPI) ListCreditNotes(ctx context.Context, paymentID string, params *ListCreditNotesParams, options ...Option) (*CreditNotePage, error) {
-	return send[CreditNotePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/payments/{payment_id}/credit-notes", paymentID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListCreditNotesAll returns what ListCreditNotes returns, from all pages. Pages are read when they are needed.
-func (group *PaymentsAPI) ListCreditNotesAll(ctx context.Context, paymentID string, params *ListCreditNotesParams, options ...Option) *Iterator[CreditNote] {
-	var next ListCreditNotesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[CreditNote]{next: func(cursor string) (*page[CreditNote], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListCreditNotes(ctx, paymentID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[CreditNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
 // MoveCredit: Move credit to another reservation.
 //
 // For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method
@@ -2060,32 +5973,16 @@ func (group *PaymentsAPI) MoveCredit(ctx context.Context, paymentID string, body
 	}, options)
 }
 
-// RetryRefund: Retry a refund that failed.
+// SendLink: Mail the guest a payment link.
 //
-// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-// `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
-// if it exceeds the payer's present credit: make a new refund of the credit then.
+// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
+// is due or a payment is open.
 //
-// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-func (group *PaymentsAPI) RetryRefund(ctx context.Context, paymentID string, refundID string, options ...Option) (*Refund, error) {
-	return send[Refund](ctx, group.client, call{
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PaymentsAPI) SendLink(ctx context.Context, reservationID string, body *PaymentLinkCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/retry", paymentID, refundID),
-		keyed:  true,
-	}, options)
-}
-
-// SettleRefund: Settle a refund that failed.
-//
-// For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
-// transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
-// present credit.
-//
-// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-func (group *PaymentsAPI) SettleRefund(ctx context.Context, paymentID string, refundID string, body *RefundSettle, options ...Option) (*Payment, error) {
-	return send[Payment](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/settle", paymentID, refundID),
+		path:   expand("/v1/reservations/{reservation_id}/payment-link", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2105,6 +6002,109 @@ func (group *PaymentsAPI) VoidPayment(ctx context.Context, paymentID string, bod
 		path:   expand("/v1/payments/{payment_id}/void", paymentID),
 		body:   optional(body),
 		keyed:  true,
+	}, options)
+}
+
+// PhotosAPI has the operations of this group.
+type PhotosAPI struct{ client *Client }
+
+// Create: Add a photo to a hotel.
+//
+// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel
+// has at most 60 photos, with those of its room types. A file is not added twice for the same place.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PhotosAPI) Create(ctx context.Context, hotelID string, body *HotelPhotoCreate, options ...Option) (*HotelPhoto, error) {
+	return send[HotelPhoto](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/photos", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Remove a photo.
+//
+// Its files are deleted as well.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PhotosAPI) Delete(ctx context.Context, hotelID string, photoID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+	}, options)
+}
+
+// Get: Get a photo.
+//
+// Its description and its size. The file is at `path`.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *PhotosAPI) Get(ctx context.Context, hotelID string, photoID string, options ...Option) (*HotelPhoto, error) {
+	return send[HotelPhoto](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+	}, options)
+}
+
+// ListPhotosParams are the parameters of Photos.List.
+type ListPhotosParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPhotosParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the photos of a hotel.
+//
+// In their order, without those of other servers, which the hotel names itself.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *PhotosAPI) List(ctx context.Context, hotelID string, params *ListPhotosParams, options ...Option) (*HotelPhotoPage, error) {
+	return send[HotelPhotoPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/photos", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *PhotosAPI) ListAll(ctx context.Context, hotelID string, params *ListPhotosParams, options ...Option) *Iterator[HotelPhoto] {
+	var next ListPhotosParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelPhoto]{next: func(cursor string) (*page[HotelPhoto], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelPhoto]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Update: Change a photo.
+//
+// Its description, its room type, or its place among the photos of the hotel.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PhotosAPI) Update(ctx context.Context, hotelID string, photoID string, body *HotelPhotoUpdate, options ...Option) (*HotelPhoto, error) {
+	return send[HotelPhoto](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+		body:   optional(body),
 	}, options)
 }
 
@@ -2129,9 +6129,9 @@ func (group *PrivacyAPI) ErasePersonalData(ctx context.Context, body *PrivacyReq
 
 // ExportPersonalData: Export a person's data.
 //
-// Managers get the person's guest records and reservations at their properties, with payments and reviews.
-// Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
-// or guest has an empty export. If several people use an address, the request needs `name` or `all`.
+// Managers get the person's guest records and reservations at their hotels, with payments and reviews.
+// Administrators get those of all hotels, and the account. People need a recent sign-in. An unknown address or
+// guest has an empty export. If several people use an address, the request needs `name` or `all`.
 //
 // Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
 func (group *PrivacyAPI) ExportPersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyExport, error) {
@@ -2143,569 +6143,158 @@ func (group *PrivacyAPI) ExportPersonalData(ctx context.Context, body *PrivacyRe
 	}, options)
 }
 
-// PropertiesAPI has the operations of this group.
-type PropertiesAPI struct{ client *Client }
+// PromotionCodesAPI has the operations of this group.
+type PromotionCodesAPI struct{ client *Client }
 
-// AddCalendarFeed: Read a portal's calendar feed.
+// Create: Add a promotion code.
 //
-// It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the
-// `calendar_url` in return. A file that cannot be read changes nothing. Repeating the request returns the same
-// feed.
-//
-// Scope: `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) AddCalendarFeed(ctx context.Context, hotelID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
-	return send[CalendarFeed](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/feeds", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// AllocateCompanyPayment: Settle invoices with the credit of a payment.
-//
-// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes
-// credit by itself.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) AllocateCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyPaymentAllocate, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/allocate", hotelID, companyID, entryNumber),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// BookForGuest: Book for a guest.
-//
-// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of
-// its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
-// method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
-// `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
-//
-// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no
-// free room, and the calendar's restrictions do not apply. It can be cancelled for at least seven days, unless
-// it is checked in or out.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CloseChannelConnection: Close the rooms and switch off.
-//
-// Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on
-// and `closing` until that was read back, which takes a few minutes, and then switches itself off. Setting
-// `active` ends this at once.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) CloseChannelConnection(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
-	return send[ChannelConnection](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection/close", hotelID),
-		keyed:  true,
-	}, options)
-}
-
-// CloseLostPeriod: Close the lost period.
-//
-// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that
-// are over then close for good. Without a lost period it changes nothing.
+// The code must be new, and is its id. A hotel has at most 100.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CloseLostPeriod(ctx context.Context, hotelID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/lost-period/close", hotelID),
-		keyed:  true,
-	}, options)
-}
-
-// CompareChannelConnection: Compare with the channel manager now.
-//
-// Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are
-// daily. The result is in the connection once `comparing` is false.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) CompareChannelConnection(ctx context.Context, hotelID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection/compare", hotelID),
-		keyed:  true,
-	}, options)
-}
-
-// Create: Create a property.
-//
-// With its room types and rate plans. The id follows from the `reference`, which must be new: 409
-// `reference-taken` otherwise.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) Create(ctx context.Context, body *PropertyCreate, options ...Option) (*Property, error) {
-	return send[Property](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties"),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateBlock: Create a block.
-//
-// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the
-// `night` with too few. To book one of them, list the hotel's offers with `block_id`, or with the block's
-// `promo_code`.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateBlock(ctx context.Context, hotelID string, body *BlockCreate, options ...Option) (*Block, error) {
-	return send[Block](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/blocks", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCashEntry: Add an entry to the cash book.
-//
-// It counts on the present business day, and goes into the journal without its reason. A `count` enters its
-// difference, so that the balance is the cash that was counted. 422 if more would leave the drawer than it has.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCashEntry(ctx context.Context, hotelID string, body *CashEntryCreate, options ...Option) (*CashEntry, error) {
-	return send[CashEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/cash-book/entries", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateClosureReservation: Make a reservation of a closure.
-//
-// It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you
-// change it. Portals join neighbouring bookings, so it may take only some of the closure's nights. 409
-// `room-taken` if a night has a stay already.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateClosureReservation(ctx context.Context, hotelID string, feedID string, body *ClosureReservationCreate, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/reservations", hotelID, feedID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCompany: Add a company.
-//
-// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCompany(ctx context.Context, hotelID string, body *CompanyCreate, options ...Option) (*Company, error) {
-	return send[Company](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCompanyInvoice: Invoice a company.
-//
-// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
-// after the company's `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations,
-// the earliest first; if it is `incomplete`, ask again.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCompanyInvoice(ctx context.Context, hotelID string, companyID string, body *CompanyInvoiceCreate, options ...Option) (*Invoice, error) {
-	return send[Invoice](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/invoices", hotelID, companyID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCompanyPayment: Record a payment of a company.
-//
-// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An
-// excess first reverses the write-offs of the invoices that it names, or else the company's bad debts. The rest
-// stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people
-// need a recent sign-in.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCompanyPayment(ctx context.Context, hotelID string, companyID string, body *CompanyPaymentCreate, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/payments", hotelID, companyID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCompanySettlement: Settle reservations with a portal or an agent.
-//
-// Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It
-// is offset against the account's other open items, and then against the `payout`. A difference stays open until
-// it is paid or written off. `reverseCompanyPayment` takes the entry back. If a reservation changes later, the
-// difference is unsettled again.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCompanySettlement(ctx context.Context, hotelID string, companyID string, body *CompanySettlementCreate, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/settlements", hotelID, companyID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateCompanyWriteOff: Write off an open item of a company.
-//
-// A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the
-// journal has the expense by the invoice's VAT rates. A credit note reverses it, and so does a later payment as
-// far as it covers it. People need a recent sign-in.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateCompanyWriteOff(ctx context.Context, hotelID string, companyID string, body *CompanyWriteOffCreate, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/write-offs", hotelID, companyID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateEnquiry: Send an enquiry.
-//
-// Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are
-// sold out. It holds no rooms, and the guest gets no mail until staff makes an offer. Only staff can read it
-// afterwards. 409 `too-many-enquiries` while the hotel has 10 from the IP address, 20 from the partner, 5 of
-// those with this mailbox, or 20 from the network and no address there has two more than this one.
-//
-// Scope: `reservations:write`.
-func (group *PropertiesAPI) CreateEnquiry(ctx context.Context, hotelID string, body *EnquiryCreate, options ...Option) (*Enquiry, error) {
-	return send[Enquiry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/enquiries", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateExtra: Add an extra.
-//
-// Its name must be new. A property has at most 20.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateExtra(ctx context.Context, hotelID string, body *ExtraCreate, options ...Option) (*Extra, error) {
-	return send[Extra](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/extras", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateGuest: Add a guest.
-//
-// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateGuest(ctx context.Context, hotelID string, body *GuestRecordCreate, options ...Option) (*GuestRecord, error) {
-	return send[GuestRecord](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/guests", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateGuestNote: Add a note about a guest.
-//
-// Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateGuestNote(ctx context.Context, hotelID string, guestID string, body *NoteCreate, options ...Option) (*GuestNote, error) {
-	return send[GuestNote](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreatePhoto: Add a photo to a property.
-//
-// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
-// property has at most 60 photos, with those of its room types. A file is not added twice for the same place.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreatePhoto(ctx context.Context, hotelID string, body *PropertyPhotoCreate, options ...Option) (*PropertyPhoto, error) {
-	return send[PropertyPhoto](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/photos", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreatePromotionCode: Add a promotion code.
-//
-// The code must be new, and is its id. A property has at most 100.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreatePromotionCode(ctx context.Context, hotelID string, body *Promotion, options ...Option) (*Promotion, error) {
+func (group *PromotionCodesAPI) Create(ctx context.Context, hotelID string, body *Promotion, options ...Option) (*Promotion, error) {
 	return send[Promotion](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/promotion-codes", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/promotion-codes", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
 
-// CreateRatePlan: Add a rate plan.
-//
-// Its name must differ from those of the other rate plans of the room type that are on sale.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateRatePlan(ctx context.Context, hotelID string, roomTypeID string, body *PropertyRatePlanCreate, options ...Option) (*PropertyRatePlan, error) {
-	return send[PropertyRatePlan](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateRoom: Add a room.
-//
-// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
-// number.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateRoom(ctx context.Context, hotelID string, body *RoomCreate, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/rooms", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateRoomOutage: Take a room out of order.
-//
-// Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes
-// overbooked, and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a
-// stay, while its type has a free room: move them first. The response is the room, whose `outages` have the
-// period; its first night identifies it.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateRoomOutage(ctx context.Context, hotelID string, roomID string, body *RoomOutageCreate, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/outages", hotelID, roomID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateRoomType: Add a room type.
-//
-// With its rate plans. The `ETag` is the version of the property.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateRoomType(ctx context.Context, hotelID string, body *PropertyRoomTypeCreate, options ...Option) (*PropertyRoomType, error) {
-	return send[PropertyRoomType](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/room-types", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateSale: Record a sale without a booking.
-//
-// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's
-// `cash_step_amount`, and goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second
-// sale.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) CreateSale(ctx context.Context, hotelID string, body *SaleCreate, options ...Option) (*Sale, error) {
-	return send[Sale](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/sales", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// DeleteCalendarFeed: Stop reading a calendar feed.
-//
-// Its closures end. The reservations that were made of them stay.
-//
-// Scope: `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteCalendarFeed(ctx context.Context, hotelID string, feedID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}", hotelID, feedID),
-	}, options)
-}
-
-// DeleteChannelConnection: Disconnect the channel manager.
-//
-// Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last
-// values.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteChannelConnection(ctx context.Context, hotelID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
-	}, options)
-}
-
-// DeleteExtra: Remove an extra.
-//
-// Reservations that have it keep it.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteExtra(ctx context.Context, hotelID string, extraID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
-	}, options)
-}
-
-// DeleteGuestNote: Remove a note about a guest.
-//
-// Repeating it changes nothing.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteGuestNote(ctx context.Context, hotelID string, guestID string, noteID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes/{note_id}", hotelID, guestID, noteID),
-	}, options)
-}
-
-// DeletePhoto: Remove a photo.
-//
-// Its files are deleted as well.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeletePhoto(ctx context.Context, hotelID string, photoID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
-	}, options)
-}
-
-// DeletePromotionCode: Remove a promotion code.
+// Delete: Remove a promotion code.
 //
 // Reservations that have it keep their prices.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeletePromotionCode(ctx context.Context, hotelID string, promoCode string, options ...Option) error {
+func (group *PromotionCodesAPI) Delete(ctx context.Context, hotelID string, promoCode string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+		path:   expand("/v1/hotels/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
 	}, options)
 }
 
-// DeleteRatePlan: Take a rate plan off sale.
+// Get: Get a promotion code.
 //
-// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+// The `ETag` is the version of the hotel.
+//
+// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PromotionCodesAPI) Get(ctx context.Context, hotelID string, promoCode string, options ...Option) (*Promotion, error) {
+	return send[Promotion](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+	}, options)
+}
+
+// ListPromotionCodesParams are the parameters of PromotionCodes.List.
+type ListPromotionCodesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPromotionCodesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the promotion codes.
+//
+// Including those that have expired.
+//
+// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PromotionCodesAPI) List(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) (*PromotionPage, error) {
+	return send[PromotionPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/promotion-codes", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *PromotionCodesAPI) ListAll(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) *Iterator[Promotion] {
+	var next ListPromotionCodesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Promotion]{next: func(cursor string) (*page[Promotion], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Promotion]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Update: Change a promotion code.
+//
+// To replace `percent` by `amount`, or the other way round, set the old one to null.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
+func (group *PromotionCodesAPI) Update(ctx context.Context, hotelID string, promoCode string, body *PromotionUpdate, options ...Option) (*Promotion, error) {
+	return send[Promotion](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+		body:   optional(body),
 	}, options)
 }
 
-// DeleteRoom: Remove a room.
+// RatePlansAPI has the operations of this group.
+type RatePlansAPI struct{ client *Client }
+
+// Create: Add a rate plan.
 //
-// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+// Its name must differ from those of the other rate plans of the room type that are on sale.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) DeleteRoom(ctx context.Context, hotelID string, roomID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
-	}, options)
-}
-
-// DismissCalendarFeedTasks: Dismiss the tasks of a calendar feed.
-//
-// They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and
-// `possible_duplicate`, which end with their cause. No closure changes.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) DismissCalendarFeedTasks(ctx context.Context, hotelID string, feedID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
+func (group *RatePlansAPI) Create(ctx context.Context, hotelID string, roomTypeID string, body *HotelRatePlanCreate, options ...Option) (*HotelRatePlan, error) {
+	return send[HotelRatePlan](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/dismiss", hotelID, feedID),
-		keyed:  true,
-	}, options)
-}
-
-// DismissEnquiries: Dismiss enquiries.
-//
-// For staff. Deletes them, and sends their guests no mail.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) DismissEnquiries(ctx context.Context, hotelID string, body *EnquiryDismiss, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/enquiries/dismiss", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
 
-// EndRoomOutage: Return a room to service.
+// Delete: Take a rate plan off sale.
 //
-// Nights that are over stay out of order. Repeating it changes nothing.
+// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
 //
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) EndRoomOutage(ctx context.Context, hotelID string, roomID string, firstNight string, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RatePlansAPI) Delete(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/outages/{first_night}", hotelID, roomID, firstNight),
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
 	}, options)
 }
 
-// Export: Export a property.
+// Get: Get a rate plan.
 //
-// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent
-// sign-in, and is in the security log.
+// The `ETag` is the version of the hotel.
 //
-// Scope: `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) Export(ctx context.Context, hotelID string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *RatePlansAPI) Get(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) (*HotelRatePlan, error) {
+	return send[HotelRatePlan](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/export/hotel.jsonl", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
 	}, options)
 }
 
-// ExportInvoicesParams are the parameters of Properties.ExportInvoices.
-type ExportInvoicesParams struct {
-	// The maximum number of items of the page.
+// ListRatePlansParams are the parameters of RatePlans.List.
+type ListRatePlansParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
 	Cursor string
 }
 
-func (params *ExportInvoicesParams) query() url.Values {
+func (params *ListRatePlansParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "limit", params.Limit)
@@ -2714,47 +6303,92 @@ func (params *ExportInvoicesParams) query() url.Values {
 	return query
 }
 
-// ExportInvoices: Export invoices.
+// List: List the rate plans of a room type.
 //
-// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page
-// needs a recent sign-in, and is in the security log.
+// Including those that are off sale.
 //
-// Scope: `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ExportInvoices(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) (*InvoiceRecordPage, error) {
-	return send[InvoiceRecordPage](ctx, group.client, call{
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *RatePlansAPI) List(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) (*HotelRatePlanPage, error) {
+	return send[HotelRatePlanPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/export/invoices", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
 		query:  params.query(),
 	}, options)
 }
 
-// ExportInvoicesAll returns what ExportInvoices returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ExportInvoicesAll(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) *Iterator[InvoiceRecord] {
-	var next ExportInvoicesParams
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *RatePlansAPI) ListAll(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) *Iterator[HotelRatePlan] {
+	var next ListRatePlansParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[InvoiceRecord]{next: func(cursor string) (*page[InvoiceRecord], error) {
+	return &Iterator[HotelRatePlan]{next: func(cursor string) (*page[HotelRatePlan], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
-		result, err := group.ExportInvoices(ctx, hotelID, &next, options...)
+		result, err := group.List(ctx, hotelID, roomTypeID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
-		return &page[InvoiceRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+		return &page[HotelRatePlan]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
-// ExportRecordsParams are the parameters of Properties.ExportRecords.
-type ExportRecordsParams struct {
-	// The maximum number of items of the page.
+// Update: Change a rate plan.
+//
+// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RatePlansAPI) Update(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, body *HotelRatePlanUpdate, options ...Option) (*HotelRatePlan, error) {
+	return send[HotelRatePlan](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
+		body:   optional(body),
+	}, options)
+}
+
+// RefundsAPI has the operations of this group.
+type RefundsAPI struct{ client *Client }
+
+// Create: Refund a payment.
+//
+// For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
+// needs `beyond_credit` or `line_numbers`, and is refused with 422 without them. A payment that the hotel has
+// taken itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
+// cancellations and changes.
+//
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *RefundsAPI) Create(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
+	return send[Refund](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/refunds", paymentID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// GetReceipt: Get a refund receipt as PDF.
+//
+// The document that the guest got with the mail about the refund.
+//
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *RefundsAPI) GetReceipt(ctx context.Context, paymentID string, number string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/payments/{payment_id}/refund-receipts/{number}/refund-receipt.pdf", paymentID, number),
+	}, options)
+}
+
+// ListRefundReceiptsParams are the parameters of Refunds.ListReceipts.
+type ListRefundReceiptsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
 	Cursor string
 }
 
-func (params *ExportRecordsParams) query() url.Values {
+func (params *ListRefundReceiptsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "limit", params.Limit)
@@ -2763,655 +6397,74 @@ func (params *ExportRecordsParams) query() url.Values {
 	return query
 }
 
-// ExportRecords: Export records.
+// ListReceipts: List the refund receipts of a payment.
 //
-// The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and
-// of the cash book, in this order and in the form that an import takes over. A page can be short and still have
-// a next one. The first page needs a recent sign-in, and is in the security log.
+// A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
+// returns the money of a refund later, another refund receipt reverses the first one.
 //
-// Scope: `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ExportRecords(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) (*OriginalRecordPage, error) {
-	return send[OriginalRecordPage](ctx, group.client, call{
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *RefundsAPI) ListReceipts(ctx context.Context, paymentID string, params *ListRefundReceiptsParams, options ...Option) (*RefundReceiptPage, error) {
+	return send[RefundReceiptPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/export/records", hotelID),
+		path:   expand("/v1/payments/{payment_id}/refund-receipts", paymentID),
 		query:  params.query(),
 	}, options)
 }
 
-// ExportRecordsAll returns what ExportRecords returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ExportRecordsAll(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) *Iterator[OriginalRecord] {
-	var next ExportRecordsParams
+// ListReceiptsAll returns what ListReceipts returns, from all pages. Pages are read when they are needed.
+func (group *RefundsAPI) ListReceiptsAll(ctx context.Context, paymentID string, params *ListRefundReceiptsParams, options ...Option) *Iterator[RefundReceipt] {
+	var next ListRefundReceiptsParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[OriginalRecord]{next: func(cursor string) (*page[OriginalRecord], error) {
+	return &Iterator[RefundReceipt]{next: func(cursor string) (*page[RefundReceipt], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
-		result, err := group.ExportRecords(ctx, hotelID, &next, options...)
+		result, err := group.ListReceipts(ctx, paymentID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
-		return &page[OriginalRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+		return &page[RefundReceipt]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
-// ExportReservationsParams are the parameters of Properties.ExportReservations.
-type ExportReservationsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ExportReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ExportReservations: Export reservations.
+// Retry: Retry a refund that failed.
 //
-// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
-// needs a recent sign-in, and is in the security log.
+// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
+// `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
+// if it exceeds the payer's present credit: make a new refund of the credit then.
 //
-// Scope: `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ExportReservations(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) (*ReservationRecordPage, error) {
-	return send[ReservationRecordPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/export/reservations", hotelID),
-		query:  params.query(),
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *RefundsAPI) Retry(ctx context.Context, paymentID string, refundID string, options ...Option) (*Refund, error) {
+	return send[Refund](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/retry", paymentID, refundID),
+		keyed:  true,
 	}, options)
 }
 
-// ExportReservationsAll returns what ExportReservations returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ExportReservationsAll(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) *Iterator[ReservationRecord] {
-	var next ExportReservationsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[ReservationRecord]{next: func(cursor string) (*page[ReservationRecord], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ExportReservations(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[ReservationRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// Get: Get a property.
+// Settle: Settle a refund that failed.
 //
-// With all of its room types and rate plans, including those that are off sale.
+// For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
+// transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
+// present credit.
 //
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Property, error) {
-	return send[Property](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}", hotelID),
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *RefundsAPI) Settle(ctx context.Context, paymentID string, refundID string, body *RefundSettle, options ...Option) (*Payment, error) {
+	return send[Payment](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/settle", paymentID, refundID),
+		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// GetAdjustmentsCsvParams are the parameters of Properties.GetAdjustmentsCsv.
-type GetAdjustmentsCsvParams struct {
-	// The first day
-	// Required.
-	From string
-	// The last day, included
-	// Required.
-	To string
-	// Only those of this user or client
-	By string
-}
+// ReportsAPI has the operations of this group.
+type ReportsAPI struct{ client *Client }
 
-func (params *GetAdjustmentsCsvParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "by", params.By)
-	}
-	return query
-}
-
-// GetAdjustmentsCsv: Get the adjustments by staff as a table.
-//
-// One CSV file with all items of `listAdjustments`.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetAdjustmentsCsv(ctx context.Context, hotelID string, params *GetAdjustmentsCsvParams, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/adjustments.csv", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetAriParams are the parameters of Properties.GetAri.
-type GetAriParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-}
-
-func (params *GetAriParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetAri: Get availability, rates and restrictions for a channel.
-//
-// One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of
-// the rate plan. A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000
-// amounts; there is one page. Read it again after midnight at the property, when advance-purchase windows move.
-//
-// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetAri(ctx context.Context, hotelID string, params *GetAriParams, options ...Option) (*Ari, error) {
-	return send[Ari](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/ari", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetBlock: Get a block.
-//
-// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not
-// change.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetBlock(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
-	return send[Block](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}", hotelID, blockID),
-	}, options)
-}
-
-// GetBlockExposure: Get the exposure of a block's organiser.
-//
-// The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0
-// without an organiser.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetBlockExposure(ctx context.Context, hotelID string, blockID string, options ...Option) (*BlockExposure, error) {
-	return send[BlockExposure](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/exposure", hotelID, blockID),
-	}, options)
-}
-
-// GetBooksParams are the parameters of Properties.GetBooks.
-type GetBooksParams struct {
-	// The first of the closed days; by default 30 days before `to`
-	From string
-	// The last of the closed days; by default the last that is closed
-	To string
-}
-
-func (params *GetBooksParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetBooks: Get the state of the books.
-//
-// The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies
-// these.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetBooks(ctx context.Context, hotelID string, params *GetBooksParams, options ...Option) (*Books, error) {
-	return send[Books](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/books", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetBooksArchiveParams are the parameters of Properties.GetBooksArchive.
-type GetBooksArchiveParams struct {
-	// The first day
-	// Required.
-	From string
-	// The last day, included
-	// Required.
-	To string
-	// Leaves out the PDFs of invoices, which take most of the time
-	WithoutPdfs *bool
-}
-
-func (params *GetBooksArchiveParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "without_pdfs", params.WithoutPdfs)
-	}
-	return query
-}
-
-// GetBooksArchive: Get the books of a period as an archive.
-//
-// A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the
-// trial balance, the cash book, and the invoices and credit notes that were issued in the period, at most
-// 20,000, with their list. The folder `chains` has the hash chains of both days and invoices, which the script
-// in the guide to the books verifies. The file is sent while it is written; after a failure, the connection ends
-// early. It needs a recent sign-in, and is in the security log.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetBooksArchive(ctx context.Context, hotelID string, params *GetBooksArchiveParams, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/books.zip", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetCalendarParams are the parameters of Properties.GetCalendar.
-type GetCalendarParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-}
-
-func (params *GetCalendarParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetCalendar: Get the calendar of a room type.
-//
-// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
-// nights.
-//
-// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetCalendar(ctx context.Context, hotelID string, roomTypeID string, params *GetCalendarParams, options ...Option) (*CalendarNightPage, error) {
-	return send[CalendarNightPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetPropertyCalendarParams are the parameters of Properties.GetCalendars.
-type GetPropertyCalendarParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-}
-
-func (params *GetPropertyCalendarParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetCalendars: Get the calendar of all room types.
-//
-// Rates, availability and restrictions for at most 732 nights. There is one page.
-//
-// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetCalendars(ctx context.Context, hotelID string, params *GetPropertyCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
-	return send[RoomTypeCalendarPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/calendar", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetCashDayParams are the parameters of Properties.GetCashDay.
-type GetCashDayParams struct {
-	// The business date; by default the present one
-	Date string
-}
-
-func (params *GetCashDayParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-	}
-	return query
-}
-
-// GetCashDay: Get a day of the cash book.
-//
-// The cash in the drawer, the takings by method, and the cash that each person has handled.
-//
-// Scope: `billing:write` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCashDay(ctx context.Context, hotelID string, params *GetCashDayParams, options ...Option) (*CashDay, error) {
-	return send[CashDay](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/cash-book", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetCashEntry: Get an entry of the cash book.
-//
-// With the number of its reversal, if it has one.
-//
-// Scope: `billing:write` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCashEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
-	return send[CashEntry](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/cash-book/entries/{entry_number}", hotelID, entryNumber),
-	}, options)
-}
-
-// GetChannelConnection: Get the connection to a channel manager.
-//
-// With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are
-// never returned.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) GetChannelConnection(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
-	return send[ChannelConnection](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
-	}, options)
-}
-
-// GetChannelReservation: Get a portal's reservation.
-//
-// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The
-// further parts of a long or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that
-// has made no reservation.
-//
-// Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, options ...Option) (*ChannelDelivery, error) {
-	return send[ChannelDelivery](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
-	}, options)
-}
-
-// GetCompany: Get a company.
-//
-// Its details and its terms. Its account is a resource of its own.
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCompany(ctx context.Context, hotelID string, companyID string, options ...Option) (*Company, error) {
-	return send[Company](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}", hotelID, companyID),
-	}, options)
-}
-
-// GetCompanyAccount: Get the account of a company.
-//
-// Its open items by age, and the reservations with charges that are on no invoice.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCompanyAccount(ctx context.Context, hotelID string, companyID string, options ...Option) (*CompanyAccount, error) {
-	return send[CompanyAccount](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/account", hotelID, companyID),
-	}, options)
-}
-
-// GetCompanyCommissionParams are the parameters of Properties.GetCompanyCommission.
-type GetCompanyCommissionParams struct {
-	// The first date
-	// Required.
-	From string
-	// The last date, included; at most 731 days later
-	// Required.
-	To string
-}
-
-func (params *GetCompanyCommissionParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetCompanyCommission: Get the commission of a company.
-//
-// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is
-// not posted to the account. 422 for more than 5,000 reservations.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCompanyCommission(ctx context.Context, hotelID string, companyID string, params *GetCompanyCommissionParams, options ...Option) (*CompanyCommission, error) {
-	return send[CompanyCommission](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/commission", hotelID, companyID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetCompanyEntry: Get an entry of an account.
-//
-// An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its
-// allocations.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCompanyEntry(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}", hotelID, companyID, entryNumber),
-	}, options)
-}
-
-// GetCompanyStatementParams are the parameters of Properties.GetCompanyStatement.
-type GetCompanyStatementParams struct {
-	// The first date
-	// Required.
-	From string
-	// The last date, included; at most 731 days later
-	// Required.
-	To string
-}
-
-func (params *GetCompanyStatementParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetCompanyStatement: Get the statement of a company.
-//
-// The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetCompanyStatement(ctx context.Context, hotelID string, companyID string, params *GetCompanyStatementParams, options ...Option) (*CompanyStatement, error) {
-	return send[CompanyStatement](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/statement", hotelID, companyID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetEmergencyList: Get the emergency list as PDF.
-//
-// For working while the server is down: the guests in house, the next departures and the arrivals of the next
-// three days, with their rooms, phone numbers and balances, and the state of each room. Set the property's
-// `emergency_list_time` to have it mailed daily. With the numbers of many guests, it needs a recent sign-in.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetEmergencyList(ctx context.Context, hotelID string, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/emergency-list.pdf", hotelID),
-	}, options)
-}
-
-// GetEnquiry: Get an enquiry.
-//
-// For staff. 404 once it is answered, dismissed or expired.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetEnquiry(ctx context.Context, hotelID string, enquiryID string, options ...Option) (*Enquiry, error) {
-	return send[Enquiry](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/enquiries/{enquiry_id}", hotelID, enquiryID),
-	}, options)
-}
-
-// GetExtra: Get an extra.
-//
-// The `ETag` is the version of the property.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetExtra(ctx context.Context, hotelID string, extraID string, options ...Option) (*Extra, error) {
-	return send[Extra](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
-	}, options)
-}
-
-// GetGuest: Get a guest.
-//
-// The id of a record that was merged into another one returns that one, with its own `id`.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetGuest(ctx context.Context, hotelID string, guestID string, options ...Option) (*GuestRecord, error) {
-	return send[GuestRecord](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}", hotelID, guestID),
-	}, options)
-}
-
-// GetNightAudit: Get the night audit.
-//
-// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
-// guests who have neither arrived nor left, stays without a room, unpaid amounts, missing invoices and
-// overbooked nights.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) GetNightAudit(ctx context.Context, hotelID string, options ...Option) (*NightAudit, error) {
-	return send[NightAudit](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/night-audit", hotelID),
-	}, options)
-}
-
-// GetPerformanceReportParams are the parameters of Properties.GetPerformanceReport.
-type GetPerformanceReportParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-}
-
-func (params *GetPerformanceReportParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetPerformanceReport: Get occupancy and revenue by day.
-//
-// At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have
-// decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
-//
-// Scope: `reports:read` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetPerformanceReport(ctx context.Context, hotelID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
-	return send[PerformanceDayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/reports/performance", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// GetPhoto: Get a photo.
-//
-// Its description and its size. The file is at `path`.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetPhoto(ctx context.Context, hotelID string, photoID string, options ...Option) (*PropertyPhoto, error) {
-	return send[PropertyPhoto](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
-	}, options)
-}
-
-// GetPromotionCode: Get a promotion code.
-//
-// The `ETag` is the version of the property.
-//
-// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetPromotionCode(ctx context.Context, hotelID string, promoCode string, options ...Option) (*Promotion, error) {
-	return send[Promotion](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
-	}, options)
-}
-
-// GetRatePlan: Get a rate plan.
-//
-// The `ETag` is the version of the property.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) (*PropertyRatePlan, error) {
-	return send[PropertyRatePlan](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
-	}, options)
-}
-
-// GetReceivablesReport: Get the open items of all companies.
-//
-// By the days since their invoices were due, for each company and in total.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetReceivablesReport(ctx context.Context, hotelID string, options ...Option) (*ReceivablesReport, error) {
-	return send[ReceivablesReport](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/reports/receivables", hotelID),
-	}, options)
-}
-
-// GetReportDocumentParams are the parameters of Properties.GetReportDocument.
+// GetReportDocumentParams are the parameters of Reports.GetDocument.
 type GetReportDocumentParams struct {
 	// The first night
 	// Required.
@@ -3430,118 +6483,97 @@ func (params *GetReportDocumentParams) query() url.Values {
 	return query
 }
 
-// GetReportDocument: Get the report of a period as PDF.
+// GetDocument: Get the report of a period as PDF.
 //
 // The figures of the summary report, for printing.
 //
 // Scope: `reports:read` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetReportDocument(ctx context.Context, hotelID string, params *GetReportDocumentParams, options ...Option) ([]byte, error) {
+func (group *ReportsAPI) GetDocument(ctx context.Context, hotelID string, params *GetReportDocumentParams, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/reports/summary.pdf", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/reports/summary.pdf", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
-// GetRoom: Get a room.
-//
-// Returns a numbered room with its condition and its periods out of order.
-//
-// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetRoom(ctx context.Context, hotelID string, roomID string, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
-	}, options)
+// GetPerformanceReportParams are the parameters of Reports.GetPerformance.
+type GetPerformanceReportParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
 }
 
-// GetRoomCalendarParams are the parameters of Properties.GetRoomCalendar.
-type GetRoomCalendarParams struct {
-	// The feed of the portal that reads it, as in that feed's `calendar_url`
-	FeedID string
-}
-
-func (params *GetRoomCalendarParams) query() url.Values {
+func (params *GetPerformanceReportParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
-		set(query, "feed_id", params.FeedID)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
 	}
 	return query
 }
 
-// GetRoomCalendar: Get a room's calendar feed.
+// GetPerformance: Get occupancy and revenue by day.
 //
-// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by
-// another portal, or its type is closed or sold out. It has no data about guests.
-func (group *PropertiesAPI) GetRoomCalendar(ctx context.Context, hotelID string, roomID string, params *GetRoomCalendarParams, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
+// At most 732 days, past or future, on one page.
+//
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *ReportsAPI) GetPerformance(ctx context.Context, hotelID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
+	return send[PerformanceDayPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", hotelID, roomID),
+		path:   expand("/v1/hotels/{hotel_id}/reports/performance", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
-// GetRoomCalendarLink: Get the address of a room's calendar feed.
+// GetPerformanceReportCsvParams are the parameters of Reports.GetPerformanceCsv.
+type GetPerformanceReportCsvParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetPerformanceReportCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetPerformanceCsv: Get occupancy and revenue by day as CSV.
 //
-// It has the nights on which the room is taken. Keep it secret: it needs no access token.
+// Its amounts have decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a
+// language.
 //
-// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) GetRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
-	return send[RoomCalendarLink](ctx, group.client, call{
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *ReportsAPI) GetPerformanceCsv(ctx context.Context, hotelID string, params *GetPerformanceReportCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		path:   expand("/v1/hotels/{hotel_id}/reports/performance.csv", hotelID),
+		query:  params.query(),
 	}, options)
 }
 
-// GetRoomType: Get a room type.
+// GetReceivables: Get the open items of all companies.
 //
-// With its rate plans. The `ETag` is the version of the property.
+// By the days since their invoices were due, for each company and in total.
 //
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetRoomType(ctx context.Context, hotelID string, roomTypeID string, options ...Option) (*PropertyRoomType, error) {
-	return send[PropertyRoomType](ctx, group.client, call{
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *ReportsAPI) GetReceivables(ctx context.Context, hotelID string, options ...Option) (*ReceivablesReport, error) {
+	return send[ReceivablesReport](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
+		path:   expand("/v1/hotels/{hotel_id}/reports/receivables", hotelID),
 	}, options)
 }
 
-// GetSale: Get a sale without a booking.
-//
-// With its lines and taxes, from which a till can print a receipt.
-//
-// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetSale(ctx context.Context, hotelID string, saleNumber int32, options ...Option) (*Sale, error) {
-	return send[Sale](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/sales/{sale_number}", hotelID, saleNumber),
-	}, options)
-}
-
-// GetStaff: Get the staff of a property.
-//
-// For managers of the property and administrators.
-//
-// Scope: `staff:read` or `staff:write`.
-func (group *PropertiesAPI) GetStaff(ctx context.Context, hotelID string, options ...Option) (*Staff, error) {
-	return send[Staff](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/staff", hotelID),
-	}, options)
-}
-
-// GetStripeAccount: Get a hotel's Stripe account.
-//
-// With the address of its webhook and the state of its reconciliation. Secrets are never returned.
-//
-// Scope: `bank_details:write`.
-func (group *PropertiesAPI) GetStripeAccount(ctx context.Context, hotelID string, options ...Option) (*StripeAccounts, error) {
-	return send[StripeAccounts](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
-	}, options)
-}
-
-// GetSummaryReportParams are the parameters of Properties.GetSummaryReport.
+// GetSummaryReportParams are the parameters of Reports.GetSummary.
 type GetSummaryReportParams struct {
 	// The first night
 	// Required.
@@ -3549,11 +6581,46 @@ type GetSummaryReportParams struct {
 	// The last night, included
 	// Required.
 	To string
-	// The table of the CSV file. The default is `overview`
-	Table ReportTable
 }
 
 func (params *GetSummaryReportParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetSummary: Get the sums of a period.
+//
+// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
+// last year. A night counts on its date. Any other line of a folio counts on the business date of its posting.
+// When a closed night changes, its rooms, guests and room revenue are corrected, and its other revenue and taxes
+// count on the day of the change.
+//
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *ReportsAPI) GetSummary(ctx context.Context, hotelID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
+	return send[ReportSummary](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/reports/summary", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetSummaryReportCsvParams are the parameters of Reports.GetSummaryCsv.
+type GetSummaryReportCsvParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+	// The table. The default is `overview`
+	Table ReportTable
+}
+
+func (params *GetSummaryReportCsvParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "from", params.From)
@@ -3563,2762 +6630,152 @@ func (params *GetSummaryReportParams) query() url.Values {
 	return query
 }
 
-// GetSummaryReport: Get the sums of a period.
+// GetSummaryCsv: Get the sums of a period as CSV.
 //
-// Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against
-// last year. A night counts on its date. Any other line of a folio counts on the business date of its posting.
-// When a closed night changes, its rooms, guests and room revenue are corrected, and its other revenue and taxes
-// count on the day of the change. With `Accept: text/csv` it is the one table that `table` names.
+// One table of the summary report.
 //
 // Scope: `reports:read` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetSummaryReport(ctx context.Context, hotelID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
-	return send[ReportSummary](ctx, group.client, call{
+func (group *ReportsAPI) GetSummaryCsv(ctx context.Context, hotelID string, params *GetSummaryReportCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/reports/summary", hotelID),
+		path:   expand("/v1/hotels/{hotel_id}/reports/summary.csv", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
-// GetTapeChartParams are the parameters of Properties.GetTapeChart.
-type GetTapeChartParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-}
+// ReservationMessagesAPI has the operations of this group.
+type ReservationMessagesAPI struct{ client *Client }
 
-func (params *GetTapeChartParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-	}
-	return query
-}
-
-// GetTapeChart: Get the tape chart.
+// Create: Write to a guest.
 //
-// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
+// Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the
+// reservation lists it with its status. A reservation has at most 40 messages. Within 24 hours, a person can
+// write to 20 addresses, and to 100 after a recent sign-in. All callers of a hotel together can write to 100,
+// plus two for each room. Beyond that the answer is 429.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationMessagesAPI) Create(ctx context.Context, reservationID string, body *ReservationMessageCreate, options ...Option) (*ReservationMessage, error) {
+	return send[ReservationMessage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/messages", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a message to a guest.
+//
+// For staff. Its `status` says whether the mail server has accepted it.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *PropertiesAPI) GetTapeChart(ctx context.Context, hotelID string, params *GetTapeChartParams, options ...Option) (*TapeChart, error) {
-	return send[TapeChart](ctx, group.client, call{
+func (group *ReservationMessagesAPI) Get(ctx context.Context, reservationID string, messageID string, options ...Option) (*ReservationMessage, error) {
+	return send[ReservationMessage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/tape-chart", hotelID),
-		query:  params.query(),
+		path:   expand("/v1/reservations/{reservation_id}/messages/{message_id}", reservationID, messageID),
 	}, options)
 }
 
-// GetTaxChange: Get the progress of a change of taxes.
-//
-// After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes
-// has its usual events.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetTaxChange(ctx context.Context, hotelID string, options ...Option) (*TaxChange, error) {
-	return send[TaxChange](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/tax-change", hotelID),
-	}, options)
-}
+// ReservationNotesAPI has the operations of this group.
+type ReservationNotesAPI struct{ client *Client }
 
-// GetTrialBalanceParams are the parameters of Properties.GetTrialBalance.
-type GetTrialBalanceParams struct {
-	// The day at whose end the balances are taken; by default the open day so far
-	Date string
-}
-
-func (params *GetTrialBalanceParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-	}
-	return query
-}
-
-// GetTrialBalance: Get the trial balance.
+// Create: Add a note to a reservation.
 //
-// Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances
-// of `deposits` are the prepayments by their rate of VAT.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) GetTrialBalance(ctx context.Context, hotelID string, params *GetTrialBalanceParams, options ...Option) (*TrialBalance, error) {
-	return send[TrialBalance](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/trial-balance", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ImportAll: Import properties.
-//
-// Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one
-// result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
-// body may have one JSON object on each line (NDJSON, `application/x-ndjson`).
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportAll(ctx context.Context, body []PropertyCreate, options ...Option) (*ImportResults, error) {
-	return send[ImportResults](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/import"),
-		body:   body,
-		keyed:  true,
-	}, options)
-}
-
-// ImportInvoiceRecords: Import the invoices of an export.
-//
-// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
-// changes nothing. The body can have 16 MiB.
-//
-// Scope: `imports:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID string, body *InvoiceRecords, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/export/invoices", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ImportRecords: Import the records of an export.
-//
-// For managers of the same property on another server, after its rooms. The entries of accounts come after the
-// invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
-// body can have 16 MiB.
-//
-// A property that has postings refuses the records of the kind `books`. Without them, the past of each record is
-// an opening entry. Records from a release with another archive version are refused: upgrade the older server
-// first.
-//
-// Scope: `imports:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportRecords(ctx context.Context, hotelID string, body *OriginalRecords, options ...Option) (*OriginalRecordsResult, error) {
-	return send[OriginalRecordsResult](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/export/records", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ImportReservationsParams are the parameters of Properties.ImportReservations.
-type ImportReservationsParams struct {
-	// If true, nothing changes: the response is the result that the import would have
-	DryRun *bool
-}
-
-func (params *ImportReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// ImportReservations: Import reservations.
-//
-// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`,
-// `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
-// `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
-// one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
-// others are `errors` with `settled_by`. Read `warnings` and `unread_columns` of a dry run first.
-//
-// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
-// Naming a company also needs `reservations:read`.
-//
-// Scope: `imports:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportReservations(ctx context.Context, hotelID string, body *ReservationImport, params *ImportReservationsParams, options ...Option) (*ReservationImportResult, error) {
-	return send[ReservationImportResult](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/reservations/import", hotelID),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ImportRoomingListParams are the parameters of Properties.ImportRoomingList.
-type ImportRoomingListParams struct {
-	// If true, nothing changes: the response is the result that the list would have
-	DryRun *bool
-}
-
-func (params *ImportRoomingListParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// ImportRoomingList: Book a rooming list.
-//
-// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
-// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
-// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
-// their confirmation. A list with an error changes nothing.
+// For colleagues: guests do not see it. A reservation has at most 100 notes.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportRoomingList(ctx context.Context, hotelID string, blockID string, body *RoomingList, params *ImportRoomingListParams, options ...Option) (*RoomingListResult, error) {
-	return send[RoomingListResult](ctx, group.client, call{
+func (group *ReservationNotesAPI) Create(ctx context.Context, reservationID string, body *NoteCreate, options ...Option) (*ReservationNote, error) {
+	return send[ReservationNote](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/rooming-list", hotelID, blockID),
-		query:  params.query(),
+		path:   expand("/v1/reservations/{reservation_id}/notes", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
 
-// InviteStaff: Invite somebody to the staff of a property.
+// Get: Get a note of a reservation.
 //
-// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
+// For staff.
 //
-// Scope: `staff:write`.
-func (group *PropertiesAPI) InviteStaff(ctx context.Context, hotelID string, body *InvitationCreate, options ...Option) (*Invitation, error) {
-	return send[Invitation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/invitations", hotelID),
-		body:   optional(body),
-		keyed:  true,
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationNotesAPI) Get(ctx context.Context, reservationID string, noteID string, options ...Option) (*ReservationNote, error) {
+	return send[ReservationNote](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/notes/{note_id}", reservationID, noteID),
 	}, options)
 }
 
-// ListPropertiesParams are the parameters of Properties.List.
-type ListPropertiesParams struct {
-	// Only if changed at or after this instant.
-	UpdatedSince time.Time
-	// The maximum number of items of the page.
+// ListReservationNotesParams are the parameters of ReservationNotes.List.
+type ListReservationNotesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
 	Cursor string
 }
 
-func (params *ListPropertiesParams) query() url.Values {
+func (params *ListReservationNotesParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
-		set(query, "updated_since", params.UpdatedSince)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
 
-// List: List the properties that you manage.
+// List: List the notes of a reservation.
 //
-// Sorted by id, including those that cannot be booked.
+// For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
 //
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) List(ctx context.Context, params *ListPropertiesParams, options ...Option) (*PropertyPage, error) {
-	return send[PropertyPage](ctx, group.client, call{
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationNotesAPI) List(ctx context.Context, reservationID string, params *ListReservationNotesParams, options ...Option) (*ReservationNotePage, error) {
+	return send[ReservationNotePage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties"),
+		path:   expand("/v1/reservations/{reservation_id}/notes", reservationID),
 		query:  params.query(),
 	}, options)
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListAll(ctx context.Context, params *ListPropertiesParams, options ...Option) *Iterator[Property] {
-	var next ListPropertiesParams
+func (group *ReservationNotesAPI) ListAll(ctx context.Context, reservationID string, params *ListReservationNotesParams, options ...Option) *Iterator[ReservationNote] {
+	var next ListReservationNotesParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[Property]{next: func(cursor string) (*page[Property], error) {
+	return &Iterator[ReservationNote]{next: func(cursor string) (*page[ReservationNote], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &next, options...)
+		result, err := group.List(ctx, reservationID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
-		return &page[Property]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+		return &page[ReservationNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
-}
-
-// ListAdjustmentsParams are the parameters of Properties.ListAdjustments.
-type ListAdjustmentsParams struct {
-	// The first day
-	// Required.
-	From string
-	// The last day, included
-	// Required.
-	To string
-	// Only those of this user or client
-	By string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListAdjustmentsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "by", params.By)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListAdjustments: List the adjustments by staff.
-//
-// Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors,
-// by date, for at most 732 days.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListAdjustments(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) (*AdjustmentPage, error) {
-	return send[AdjustmentPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/adjustments", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListAdjustmentsAll returns what ListAdjustments returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListAdjustmentsAll(ctx context.Context, hotelID string, params *ListAdjustmentsParams, options ...Option) *Iterator[Adjustment] {
-	var next ListAdjustmentsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Adjustment]{next: func(cursor string) (*page[Adjustment], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListAdjustments(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Adjustment]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListArrivalsParams are the parameters of Properties.ListArrivals.
-type ListArrivalsParams struct {
-	// The hotel's local date
-	// Required.
-	Date string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListArrivalsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListArrivals: List the arrivals of a date.
-//
-// The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are
-// included.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListArrivals(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) (*HotelStayPage, error) {
-	return send[HotelStayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/arrivals", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListArrivalsAll returns what ListArrivals returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListArrivalsAll(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) *Iterator[HotelStay] {
-	var next ListArrivalsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListArrivals(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListBlockReservationsParams are the parameters of Properties.ListBlockReservations.
-type ListBlockReservationsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListBlockReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListBlockReservations: List the reservations of a block.
-//
-// The oldest first, also cancelled ones, but without holds that have ended.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListBlockReservations(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/reservations", hotelID, blockID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListBlockReservationsAll returns what ListBlockReservations returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListBlockReservationsAll(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) *Iterator[Reservation] {
-	var next ListBlockReservationsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListBlockReservations(ctx, hotelID, blockID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListBlocksParams are the parameters of Properties.ListBlocks.
-type ListBlocksParams struct {
-	// Only those whose last night is this one or a later one
-	From string
-	// Only those whose first night is this one or an earlier one
-	To string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListBlocksParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListBlocks: List the blocks of a property.
-//
-// By their last check-out, also those that are released or cancelled.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListBlocks(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) (*BlockPage, error) {
-	return send[BlockPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/blocks", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListBlocksAll returns what ListBlocks returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListBlocksAll(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) *Iterator[Block] {
-	var next ListBlocksParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Block]{next: func(cursor string) (*page[Block], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListBlocks(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Block]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListCalendarChangesParams are the parameters of Properties.ListCalendarChanges.
-type ListCalendarChangesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListCalendarChangesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListCalendarChanges: List the latest changes of the calendars.
-//
-// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
-// are not kept.
-//
-// Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListCalendarChanges(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) (*CalendarChangePage, error) {
-	return send[CalendarChangePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/calendar-changes", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListCalendarChangesAll returns what ListCalendarChanges returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListCalendarChangesAll(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) *Iterator[CalendarChange] {
-	var next ListCalendarChangesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[CalendarChange]{next: func(cursor string) (*page[CalendarChange], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListCalendarChanges(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[CalendarChange]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListCalendarFeedsParams are the parameters of Properties.ListCalendarFeeds.
-type ListCalendarFeedsParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListCalendarFeedsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListCalendarFeeds: List the portals' calendar feeds.
-//
-// For managers.
-//
-// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) ListCalendarFeeds(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) (*CalendarFeedPage, error) {
-	return send[CalendarFeedPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/feeds", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListCalendarFeedsAll returns what ListCalendarFeeds returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListCalendarFeedsAll(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) *Iterator[CalendarFeed] {
-	var next ListCalendarFeedsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[CalendarFeed]{next: func(cursor string) (*page[CalendarFeed], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListCalendarFeeds(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[CalendarFeed]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListCashEntriesParams are the parameters of Properties.ListCashEntries.
-type ListCashEntriesParams struct {
-	// The business date; by default the present one
-	Date string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListCashEntriesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListCashEntries: List the entries of the cash book.
-//
-// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
-//
-// Scope: `billing:write` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListCashEntries(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) (*CashEntryPage, error) {
-	return send[CashEntryPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/cash-book/entries", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListCashEntriesAll returns what ListCashEntries returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListCashEntriesAll(ctx context.Context, hotelID string, params *ListCashEntriesParams, options ...Option) *Iterator[CashEntry] {
-	var next ListCashEntriesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[CashEntry]{next: func(cursor string) (*page[CashEntry], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListCashEntries(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[CashEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListChannelMessagesParams are the parameters of Properties.ListChannelMessages.
-type ListChannelMessagesParams struct {
-	// Only those with this status
-	Status ChannelMessageStatus
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListChannelMessagesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "status", params.Status)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListChannelMessages: List the messages from portals.
-//
-// The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is
-// removed a month or two after the departure.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListChannelMessages(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) (*ChannelMessagePage, error) {
-	return send[ChannelMessagePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/channel-messages", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListChannelMessagesAll returns what ListChannelMessages returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListChannelMessagesAll(ctx context.Context, hotelID string, params *ListChannelMessagesParams, options ...Option) *Iterator[ChannelMessage] {
-	var next ListChannelMessagesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[ChannelMessage]{next: func(cursor string) (*page[ChannelMessage], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListChannelMessages(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[ChannelMessage]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListClosuresParams are the parameters of Properties.ListClosures.
-type ListClosuresParams struct {
-	// The first night
-	// Required.
-	From string
-	// The last night, included
-	// Required.
-	To string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListClosuresParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListClosures: List the closures of rooms.
-//
-// The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond
-// it. They include neither our own nights that a portal repeats, nor the nights of that portal's reservations.
-//
-// Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or
-// `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListClosures(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) (*ClosurePage, error) {
-	return send[ClosurePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/closures", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListClosuresAll returns what ListClosures returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListClosuresAll(ctx context.Context, hotelID string, params *ListClosuresParams, options ...Option) *Iterator[Closure] {
-	var next ListClosuresParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Closure]{next: func(cursor string) (*page[Closure], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListClosures(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Closure]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListCompaniesParams are the parameters of Properties.ListCompanies.
-type ListCompaniesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListCompaniesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListCompanies: List the companies.
-//
-// By name, including those that are not active.
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListCompanies(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) (*CompanyPage, error) {
-	return send[CompanyPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/companies", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListCompaniesAll returns what ListCompanies returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListCompaniesAll(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) *Iterator[Company] {
-	var next ListCompaniesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Company]{next: func(cursor string) (*page[Company], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListCompanies(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Company]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListDeparturesParams are the parameters of Properties.ListDepartures.
-type ListDeparturesParams struct {
-	// The hotel's local date
-	// Required.
-	Date string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListDeparturesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListDepartures: List the departures of a date.
-//
-// The stays with this date of departure, one for each room. Early departures are included.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListDepartures(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) (*HotelStayPage, error) {
-	return send[HotelStayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/departures", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListDeparturesAll returns what ListDepartures returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListDeparturesAll(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) *Iterator[HotelStay] {
-	var next ListDeparturesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListDepartures(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListDepositsParams are the parameters of Properties.ListDeposits.
-type ListDepositsParams struct {
-	// Only those that were due before the hotel's business date
-	Overdue *bool
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListDepositsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "overdue", params.Overdue)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListDeposits: List unpaid deposits.
-//
-// Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`,
-// its `amount` and the payment method `bank_transfer`. An overdue deposit cancels nothing.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListDeposits(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/deposits", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListDepositsAll returns what ListDeposits returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListDepositsAll(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) *Iterator[Reservation] {
-	var next ListDepositsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListDeposits(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListEnquiriesParams are the parameters of Properties.ListEnquiries.
-type ListEnquiriesParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListEnquiriesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListEnquiries: List the enquiries.
-//
-// For staff: those that wait for an answer, the oldest first. Answer one with `POST
-// /v1/properties/{hotel_id}/reservations`, its `enquiry_id` and `option_until`. A hotel keeps 200; beyond that,
-// the network with the most loses its oldest.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListEnquiries(ctx context.Context, hotelID string, params *ListEnquiriesParams, options ...Option) (*EnquiryPage, error) {
-	return send[EnquiryPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/enquiries", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListEnquiriesAll returns what ListEnquiries returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListEnquiriesAll(ctx context.Context, hotelID string, params *ListEnquiriesParams, options ...Option) *Iterator[Enquiry] {
-	var next ListEnquiriesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Enquiry]{next: func(cursor string) (*page[Enquiry], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListEnquiries(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Enquiry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListExtrasParams are the parameters of Properties.ListExtras.
-type ListExtrasParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListExtrasParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListExtras: List the extras.
-//
-// In the order in which guests see them.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListExtras(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) (*ExtraPage, error) {
-	return send[ExtraPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/extras", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListExtrasAll returns what ListExtras returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListExtrasAll(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) *Iterator[Extra] {
-	var next ListExtrasParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Extra]{next: func(cursor string) (*page[Extra], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListExtras(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Extra]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListFolioLinesParams are the parameters of Properties.ListFolioLines.
-type ListFolioLinesParams struct {
-	// Only with this `date` or a later one
-	From string
-	// Only with this `date` or an earlier one
-	To string
-	// Only if posted at or after this instant, or if its invoice has changed since
-	UpdatedSince time.Time
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListFolioLinesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "updated_since", params.UpdatedSince)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListFolioLines: List the folio lines of a property.
-//
-// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which
-// their reservations last changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever
-// changes.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListFolioLines(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) (*FolioLinePage, error) {
-	return send[FolioLinePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/folio-lines", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListFolioLinesAll returns what ListFolioLines returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListFolioLinesAll(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) *Iterator[FolioLine] {
-	var next ListFolioLinesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[FolioLine]{next: func(cursor string) (*page[FolioLine], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListFolioLines(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[FolioLine]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListGuestNotesParams are the parameters of Properties.ListGuestNotes.
-type ListGuestNotesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListGuestNotesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListGuestNotes: List the notes about a guest.
-//
-// The oldest first.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListGuestNotes(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) (*GuestNotePage, error) {
-	return send[GuestNotePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListGuestNotesAll returns what ListGuestNotes returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListGuestNotesAll(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) *Iterator[GuestNote] {
-	var next ListGuestNotesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[GuestNote]{next: func(cursor string) (*page[GuestNote], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListGuestNotes(ctx, hotelID, guestID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[GuestNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListGuestReservationsParams are the parameters of Properties.ListGuestReservations.
-type ListGuestReservationsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListGuestReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListGuestReservations: List the reservations of a guest.
-//
-// Those that the guest has made or has a room in, the latest check-out first.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListGuestReservations(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/reservations", hotelID, guestID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListGuestReservationsAll returns what ListGuestReservations returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListGuestReservationsAll(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) *Iterator[Reservation] {
-	var next ListGuestReservationsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListGuestReservations(ctx, hotelID, guestID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListGuestsParams are the parameters of Properties.ListGuests.
-type ListGuestsParams struct {
-	// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone
-	// number in national or international form, the email address, a booking number, or the room of a guest in house
-	Q string
-	// Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of
-	// records: only `exportPersonalData` and `erasePersonalData` take them
-	InRegister *bool
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListGuestsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "q", params.Q)
-		set(query, "in_register", params.InRegister)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListGuests: List or find guests.
-//
-// Without `q`, all guests by name. A page of a search can be short and still have a next page.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListGuests(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) (*GuestItemPage, error) {
-	return send[GuestItemPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/guests", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListGuestsAll returns what ListGuests returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListGuestsAll(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) *Iterator[GuestItem] {
-	var next ListGuestsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[GuestItem]{next: func(cursor string) (*page[GuestItem], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListGuests(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[GuestItem]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListInHouseParams are the parameters of Properties.ListInHouse.
-type ListInHouseParams struct {
-	// The hotel's local date
-	// Required.
-	Date string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListInHouseParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListInHouse: List the in-house guests of a date.
-//
-// For today, the stays that are checked in now: with those who leave today or stay past their departure, and
-// without those who have not arrived. For another date, the stays that include its night.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListInHouse(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) (*HotelStayPage, error) {
-	return send[HotelStayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/in-house", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListInHouseAll returns what ListInHouse returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListInHouseAll(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) *Iterator[HotelStay] {
-	var next ListInHouseParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListInHouse(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListInvoicesParams are the parameters of Properties.ListInvoices.
-type ListInvoicesParams struct {
-	// Only those with an open amount
-	OnlyOpen *bool
-	// Only if issued on or after this date
-	From string
-	// Only if issued on or before this date
-	To string
-	// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
-	UpdatedSince time.Time
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListInvoicesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "only_open", params.OnlyOpen)
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "updated_since", params.UpdatedSince)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListInvoices: List the invoices of a property.
-//
-// With their credit notes, the newest first; with `updated_since`, the latest change first.
-//
-// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListInvoices(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) (*InvoicePage, error) {
-	return send[InvoicePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/invoices", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListInvoicesAll(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) *Iterator[Invoice] {
-	var next ListInvoicesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListInvoices(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListJournalEntriesParams are the parameters of Properties.ListJournalEntries.
-type ListJournalEntriesParams struct {
-	// The first day
-	// Required.
-	From string
-	// The last day, included
-	// Required.
-	To string
-	// Also the entries that the open day has so far. Not with `format`
-	Preview *bool
-	// The format of a file. SDKs read only pages; they get the files in the archive
-	Format JournalFormat
-	// The maximum number of items of the page; 1,000 by default
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListJournalEntriesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "preview", params.Preview)
-		set(query, "format", params.Format)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListJournalEntries: List the entries of the journal.
-//
-// Those of the closed days of a period, by date. They never change. With `format`, the response is one file with
-// all of them instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListJournalEntries(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) (*JournalEntryPage, error) {
-	return send[JournalEntryPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/journal", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListJournalEntriesAll returns what ListJournalEntries returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListJournalEntriesAll(ctx context.Context, hotelID string, params *ListJournalEntriesParams, options ...Option) *Iterator[JournalEntry] {
-	var next ListJournalEntriesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[JournalEntry]{next: func(cursor string) (*page[JournalEntry], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListJournalEntries(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[JournalEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListLedgerBalancesParams are the parameters of Properties.ListLedgerBalances.
-type ListLedgerBalancesParams struct {
-	// The day at whose end the balances are taken; by default the open day so far
-	Date string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListLedgerBalancesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListLedgerBalances: List the balances of a ledger.
-//
-// A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
-//
-// Scope: `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListLedgerBalances(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) (*LedgerBalancePage, error) {
-	return send[LedgerBalancePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/ledgers/{ledger}", hotelID, ledger),
-		query:  params.query(),
-	}, options)
-}
-
-// ListLedgerBalancesAll returns what ListLedgerBalances returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListLedgerBalancesAll(ctx context.Context, hotelID string, ledger string, params *ListLedgerBalancesParams, options ...Option) *Iterator[LedgerBalance] {
-	var next ListLedgerBalancesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[LedgerBalance]{next: func(cursor string) (*page[LedgerBalance], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListLedgerBalances(ctx, hotelID, ledger, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[LedgerBalance]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListOptionsParams are the parameters of Properties.ListOptions.
-type ListOptionsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListOptionsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListOptions: List open options.
-//
-// The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and
-// cancel it to release its rooms.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListOptions(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/options", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListOptionsAll returns what ListOptions returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListOptionsAll(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) *Iterator[Reservation] {
-	var next ListOptionsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListOptions(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListOverdueArrivalsParams are the parameters of Properties.ListOverdueArrivals.
-type ListOverdueArrivalsParams struct {
-	// The hotel's local date
-	// Required.
-	Date string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListOverdueArrivalsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListOverdueArrivals: List overdue arrivals.
-//
-// For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They
-// stay so until staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListOverdueArrivals(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) (*HotelStayPage, error) {
-	return send[HotelStayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/overdue-arrivals", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListOverdueArrivalsAll returns what ListOverdueArrivals returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) *Iterator[HotelStay] {
-	var next ListOverdueArrivalsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListOverdueArrivals(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListPaymentRequestsParams are the parameters of Properties.ListPaymentRequests.
-type ListPaymentRequestsParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListPaymentRequestsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListPaymentRequests: List unpaid payment links.
-//
-// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has
-// sent a link.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListPaymentRequests(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/payment-requests", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListPaymentRequestsAll returns what ListPaymentRequests returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListPaymentRequestsAll(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) *Iterator[Reservation] {
-	var next ListPaymentRequestsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListPaymentRequests(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListPropertyPhotosParams are the parameters of Properties.ListPhotos.
-type ListPropertyPhotosParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListPropertyPhotosParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListPhotos: List the photos of a property.
-//
-// In their order, without those of other servers, which the property names itself.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListPhotos(ctx context.Context, hotelID string, params *ListPropertyPhotosParams, options ...Option) (*PropertyPhotoPage, error) {
-	return send[PropertyPhotoPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/photos", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListPhotosAll returns what ListPhotos returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListPhotosAll(ctx context.Context, hotelID string, params *ListPropertyPhotosParams, options ...Option) *Iterator[PropertyPhoto] {
-	var next ListPropertyPhotosParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[PropertyPhoto]{next: func(cursor string) (*page[PropertyPhoto], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListPhotos(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[PropertyPhoto]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListPromotionCodesParams are the parameters of Properties.ListPromotionCodes.
-type ListPromotionCodesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListPromotionCodesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListPromotionCodes: List the promotion codes.
-//
-// Including those that have expired.
-//
-// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListPromotionCodes(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) (*PromotionPage, error) {
-	return send[PromotionPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/promotion-codes", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListPromotionCodesAll returns what ListPromotionCodes returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListPromotionCodesAll(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) *Iterator[Promotion] {
-	var next ListPromotionCodesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Promotion]{next: func(cursor string) (*page[Promotion], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListPromotionCodes(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Promotion]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListRatePlansParams are the parameters of Properties.ListRatePlans.
-type ListRatePlansParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListRatePlansParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListRatePlans: List the rate plans of a room type.
-//
-// Including those that are off sale.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListRatePlans(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) (*PropertyRatePlanPage, error) {
-	return send[PropertyRatePlanPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListRatePlansAll returns what ListRatePlans returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListRatePlansAll(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) *Iterator[PropertyRatePlan] {
-	var next ListRatePlansParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[PropertyRatePlan]{next: func(cursor string) (*page[PropertyRatePlan], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListRatePlans(ctx, hotelID, roomTypeID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[PropertyRatePlan]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListRegisterParams are the parameters of Properties.ListRegister.
-type ListRegisterParams struct {
-	// The first date of arrival
-	// Required.
-	From string
-	// The last date of arrival, included
-	// Required.
-	To string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListRegisterParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListRegister: List the guest register.
-//
-// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were
-// cancelled or did not come have no entry. With `Accept: text/csv` it is one file for the whole period, with a
-// row for each person. Numbers of documents, and the addresses of many people, need a recent sign-in and are in
-// the security log.
-//
-// Scope: `desk:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListRegister(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) (*RegisterEntryPage, error) {
-	return send[RegisterEntryPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/register", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListRegisterAll returns what ListRegister returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListRegisterAll(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) *Iterator[RegisterEntry] {
-	var next ListRegisterParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[RegisterEntry]{next: func(cursor string) (*page[RegisterEntry], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListRegister(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[RegisterEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListPropertyReservationsParams are the parameters of Properties.ListReservations.
-type ListPropertyReservationsParams struct {
-	// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
-	// booking
-	DateType BookingDateType
-	// The first date
-	From string
-	// The last date, included
-	To string
-	// Only with this status
-	Status ReservationStatus
-	// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
-	Source string
-	// Only of this company
-	CompanyID string
-	// Only pick-ups of this block
-	BlockID string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListPropertyReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "date_type", params.DateType)
-		set(query, "from", params.From)
-		set(query, "to", params.To)
-		set(query, "status", params.Status)
-		set(query, "source", params.Source)
-		set(query, "company_id", params.CompanyID)
-		set(query, "block_id", params.BlockID)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListReservations: List the reservations of a property.
-//
-// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. With
-// `Accept: text/csv` it is one file with all that match, and a row for each.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListReservations(ctx context.Context, hotelID string, params *ListPropertyReservationsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListReservationsAll returns what ListReservations returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListReservationsAll(ctx context.Context, hotelID string, params *ListPropertyReservationsParams, options ...Option) *Iterator[Reservation] {
-	var next ListPropertyReservationsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListReservations(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListRoomTypesParams are the parameters of Properties.ListRoomTypes.
-type ListRoomTypesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListRoomTypesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListRoomTypes: List the room types.
-//
-// Including those that are off sale.
-//
-// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListRoomTypes(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) (*PropertyRoomTypePage, error) {
-	return send[PropertyRoomTypePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/room-types", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListRoomTypesAll returns what ListRoomTypes returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListRoomTypesAll(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) *Iterator[PropertyRoomType] {
-	var next ListRoomTypesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[PropertyRoomType]{next: func(cursor string) (*page[PropertyRoomType], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListRoomTypes(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[PropertyRoomType]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListRoomsParams are the parameters of Properties.ListRooms.
-type ListRoomsParams struct {
-	// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and
-	// departures do not count
-	UpdatedSince time.Time
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListRoomsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "updated_since", params.UpdatedSince)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListRooms: List the rooms.
-//
-// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
-// guests, and all staff can read it.
-//
-// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListRooms(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) (*RoomPage, error) {
-	return send[RoomPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/rooms", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListRoomsAll returns what ListRooms returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListRoomsAll(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) *Iterator[Room] {
-	var next ListRoomsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Room]{next: func(cursor string) (*page[Room], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListRooms(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Room]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListSalesParams are the parameters of Properties.ListSales.
-type ListSalesParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListSalesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListSales: List the sales without a booking.
-//
-// The latest first, including those that were reversed.
-//
-// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListSales(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) (*SalePage, error) {
-	return send[SalePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/sales", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListSalesAll returns what ListSales returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListSalesAll(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) *Iterator[Sale] {
-	var next ListSalesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Sale]{next: func(cursor string) (*page[Sale], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListSales(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Sale]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListPropertySecurityEntriesParams are the parameters of Properties.ListSecurityEntries.
-type ListPropertySecurityEntriesParams struct {
-	// Only entries of this kind
-	Kind string
-	// Only actions of this user, OAuth client or service
-	Actor string
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListPropertySecurityEntriesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "kind", params.Kind)
-		set(query, "actor", params.Actor)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListSecurityEntries: Get the security log of a property.
-//
-// The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many
-// guests' data. `getStaff` has the names of the actors.
-//
-// Scope: `staff:read` or `staff:write`.
-func (group *PropertiesAPI) ListSecurityEntries(ctx context.Context, hotelID string, params *ListPropertySecurityEntriesParams, options ...Option) (*SecurityEntryPage, error) {
-	return send[SecurityEntryPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/security-log", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListSecurityEntriesAll returns what ListSecurityEntries returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListSecurityEntriesAll(ctx context.Context, hotelID string, params *ListPropertySecurityEntriesParams, options ...Option) *Iterator[SecurityEntry] {
-	var next ListPropertySecurityEntriesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[SecurityEntry]{next: func(cursor string) (*page[SecurityEntry], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListSecurityEntries(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[SecurityEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListStaysParams are the parameters of Properties.ListStays.
-type ListStaysParams struct {
-	// The status; by default `in_house`
-	Status StayStatus
-	// Only in the room with this number on its door. Case is ignored.
-	RoomNumber string
-	// The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default,
-	// all that are in house are listed, and for other statuses the hotel's business date counts.
-	Date string
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListStaysParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "status", params.Status)
-		set(query, "room_number", params.RoomNumber)
-		set(query, "date", params.Date)
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListStays: List stays by status and room.
-//
-// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
-// by its `id` and `reservation_id`. With `folio:write` alone, only stays that are in house can be listed,
-// without their dates and amounts.
-//
-// Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `exports:read` or `hotel:manage`.
-func (group *PropertiesAPI) ListStays(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) (*HotelStayPage, error) {
-	return send[HotelStayPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/stays", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListStaysAll returns what ListStays returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListStaysAll(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) *Iterator[HotelStay] {
-	var next ListStaysParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListStays(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// ListUninvoicedReservationsParams are the parameters of Properties.ListUninvoicedReservations.
-type ListUninvoicedReservationsParams struct {
-	// The maximum number of items of the page.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListUninvoicedReservationsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListUninvoicedReservations: List reservations without an invoice.
-//
-// Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones,
-// those that ended before the property was moved to this server, those of erased guests, and those whose invoice
-// would have lacked the property's `vat_id` or a required address. The oldest come first. Call `createInvoice`
-// for each payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *PropertiesAPI) ListUninvoicedReservations(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/uninvoiced-reservations", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListUninvoicedReservationsAll returns what ListUninvoicedReservations returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListUninvoicedReservationsAll(ctx context.Context, hotelID string, params *ListUninvoicedReservationsParams, options ...Option) *Iterator[Reservation] {
-	var next ListUninvoicedReservationsParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListUninvoicedReservations(ctx, hotelID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// MergeGuests: Merge a duplicate into a guest.
-//
-// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those
-// that they lack. The id of the duplicate then stands for the guest. It cannot be undone, and repeating it
-// changes nothing. 422 if the duplicate has more than 200 reservations: merge the other way round.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) MergeGuests(ctx context.Context, hotelID string, guestID string, body *GuestMerge, options ...Option) (*GuestRecord, error) {
-	return send[GuestRecord](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/merge", hotelID, guestID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// PreviewChannelConnectionParams are the parameters of Properties.PreviewChannelConnection.
-type PreviewChannelConnectionParams struct {
-	// The first night; today by default. The preview stays within the nights that are sent.
-	From string
-}
-
-func (params *PreviewChannelConnectionParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "from", params.From)
-	}
-	return query
-}
-
-// PreviewChannelConnection: Preview what the channel manager gets.
-//
-// 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is
-// suggested by names. 404 until a property of the channel manager has been read.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) PreviewChannelConnection(ctx context.Context, hotelID string, params *PreviewChannelConnectionParams, options ...Option) (*ChannelPreview, error) {
-	return send[ChannelPreview](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection/preview", hotelID),
-		query:  params.query(),
-	}, options)
-}
-
-// PutChannelReservation: Deliver a portal's reservation.
-//
-// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision
-// applies only its differences from the last one, so the desk's changes stay, and it never refunds or charges.
-// Restrictions do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the
-// hotel is mailed. Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no
-// revision does: `warnings` then has `not_applied`.
-//
-// 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has
-// an unknown room type, another currency, or a change that clashes with the desk's, and while it is `requested`.
-// Its known rooms are taken meanwhile.
-//
-// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on.
-// The response is the first, and `If-Match` takes its `ETag`.
-//
-// A reservation that another client or the property's connection has delivered gets 403, unless the token also
-// has `desk:write`.
-//
-// Scope: `channel:write` or `hotel:manage`.
-func (group *PropertiesAPI) PutChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*ChannelDelivery, error) {
-	return send[ChannelDelivery](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
-		body:   optional(body),
-	}, options)
-}
-
-// RefreshCalendarFeed: Fetch a calendar feed now.
-//
-// The result is in the list of feeds within some seconds.
-//
-// Scope: `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) RefreshCalendarFeed(ctx context.Context, hotelID string, feedID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/refresh", hotelID, feedID),
-		keyed:  true,
-	}, options)
-}
-
-// ReleaseBlock: Release a block.
-//
-// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReleaseBlock(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
-	return send[Block](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/release", hotelID, blockID),
-		keyed:  true,
-	}, options)
-}
-
-// RemoveStaffMember: Remove a member of staff.
-//
-// The user is signed out. Nobody can remove themselves: 409 `own-role`.
-//
-// Scope: `staff:write`.
-func (group *PropertiesAPI) RemoveStaffMember(ctx context.Context, hotelID string, userID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}", hotelID, userID),
-	}, options)
-}
-
-// RemoveStripeAccount: Remove a hotel's Stripe account.
-//
-// New card payments go to the server's account again. The keys are kept for the refunds and saved cards of
-// earlier payments.
-//
-// Scope: `bank_details:write`.
-func (group *PropertiesAPI) RemoveStripeAccount(ctx context.Context, hotelID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
-	}, options)
-}
-
-// ReplaceBlockLink: Replace the link of a block.
-//
-// Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its
-// reservations stay.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReplaceBlockLink(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
-	return send[Block](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/replace-link", hotelID, blockID),
-		keyed:  true,
-	}, options)
-}
-
-// ReplaceChannelWebhookKey: Replace the key of the channel manager's webhook.
-//
-// The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings
-// arrive by polling.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReplaceChannelWebhookKey(ctx context.Context, hotelID string, options ...Option) (*ChannelConnection, error) {
-	return send[ChannelConnection](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection/replace-webhook-key", hotelID),
-		keyed:  true,
-	}, options)
-}
-
-// ReplaceRoomCalendarLink: Replace the address of a room's calendar feed.
-//
-// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
-//
-// Scope: `feeds:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
-	return send[RoomCalendarLink](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
-		keyed:  true,
-	}, options)
-}
-
-// ResolveChannelMessage: Resolve a message from a portal.
-//
-// Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold
-// for the later revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has
-// no such problem.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) ResolveChannelMessage(ctx context.Context, hotelID string, messageID string, body *ChannelMessageResolve, options ...Option) (*ChannelMessage, error) {
-	return send[ChannelMessage](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/channel-messages/{message_id}/resolve", hotelID, messageID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ReverseCashEntry: Reverse an entry of the cash book.
-//
-// For one that staff has made by mistake. Returns the reversal, which counts on the present business day.
-// Repeating it changes nothing. A payment or a refund is corrected on its reservation or company.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReverseCashEntry(ctx context.Context, hotelID string, entryNumber int64, options ...Option) (*CashEntry, error) {
-	return send[CashEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/cash-book/entries/{entry_number}/reverse", hotelID, entryNumber),
-		keyed:  true,
-	}, options)
-}
-
-// ReverseCompanyPayment: Reverse a payment or a write-off of a company.
-//
-// For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it
-// has settled are open again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in,
-// except for a write-off.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyEntryReverse, options ...Option) (*CompanyEntry, error) {
-	return send[CompanyEntry](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse", hotelID, companyID, entryNumber),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ReverseSale: Reverse a sale without a booking.
-//
-// Takes back all its lines and its payment on the present business day. Staff returns any money by hand.
-// Repeating it changes nothing.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReverseSale(ctx context.Context, hotelID string, saleNumber int32, body *SaleReverse, options ...Option) (*Sale, error) {
-	return send[Sale](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/sales/{sale_number}/reverse", hotelID, saleNumber),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ReviewSurge: Review a surge of reservations.
-//
-// Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its
-// guest is notified, and `reinstateReservation` takes it back. Reservations that are not in that list, for
-// example because they were paid since, stay as they are.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) ReviewSurge(ctx context.Context, hotelID string, body *SurgeReview, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/surge/review", hotelID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// RevokeInvitation: Take back an invitation.
-//
-// Without effect if there is none.
-//
-// Scope: `staff:write`.
-func (group *PropertiesAPI) RevokeInvitation(ctx context.Context, hotelID string, email string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/invitations/{email}", hotelID, email),
-	}, options)
-}
-
-// SetCalendar: Set rates, inventory or restrictions for a range of nights.
-//
-// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the
-// night.
-//
-// Scope: `rates:write` or `hotel:manage`.
-func (group *PropertiesAPI) SetCalendar(ctx context.Context, hotelID string, roomTypeID string, body *CalendarUpdate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetCalendars: Set rates, inventory or restrictions of many nights and room types.
-//
-// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated`
-// event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
-// closed nights are.
-//
-// Scope: `rates:write` or `hotel:manage`.
-func (group *PropertiesAPI) SetCalendars(ctx context.Context, hotelID string, body *PropertyCalendarUpdate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/calendar", hotelID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetChannelConnection: Connect a channel manager.
-//
-// Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a
-// few seconds, the `status` is still `connecting`. A refused code is the connection's `failure`. An existing
-// connection keeps its mapping. The connection has not been tried against the live service of Beds24.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) SetChannelConnection(ctx context.Context, hotelID string, body *ChannelConnectionCreate, options ...Option) (*ChannelConnection, error) {
-	return send[ChannelConnection](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetRoomCondition: Set the condition of a room.
-//
-// For housekeepers, receptionists and managers.
-//
-// Scope: `rooms:write` or `hotel:manage`.
-func (group *PropertiesAPI) SetRoomCondition(ctx context.Context, hotelID string, roomID string, body *RoomConditionUpdate, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/condition", hotelID, roomID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetStaffName: Set the name of a colleague.
-//
-// All postings of this user at the property show it. It begins as the name of the account, does not follow
-// changes of the account, and is kept for as long as invoices are. The user can be one of another server, whose
-// postings were imported. A name that a colleague has gets a number, as in `Ada King(2)`.
-//
-// Scope: `staff:write`.
-func (group *PropertiesAPI) SetStaffName(ctx context.Context, hotelID string, userID string, body *StaffNameCreate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}/name", hotelID, userID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetStripeAccount: Set a hotel's Stripe account.
-//
-// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
-// and must be of the server's mode. New keys of the same account replace the old ones. Then add an endpoint at
-// Stripe with the `webhook_url` of the response, and send its `webhook_secret` alone.
-//
-// Scope: `bank_details:write`.
-func (group *PropertiesAPI) SetStripeAccount(ctx context.Context, hotelID string, body *StripeAccountUpdate, options ...Option) (*StripeAccounts, error) {
-	return send[StripeAccounts](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/properties/{hotel_id}/stripe-account", hotelID),
-		body:   optional(body),
-	}, options)
-}
-
-// UndoCalendarChange: Undo a change of a calendar.
-//
-// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same
-// nights: undo that one first. Repeating it changes nothing.
-//
-// Scope: `rates:write` or `hotel:manage`.
-func (group *PropertiesAPI) UndoCalendarChange(ctx context.Context, hotelID string, changeNumber int64, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/properties/{hotel_id}/calendar-changes/{change_number}", hotelID, changeNumber),
-	}, options)
-}
-
-// UpdatePropertyParams are the parameters of Properties.Update.
-type UpdatePropertyParams struct {
-	// If true, nothing changes: the response shows the property as it would be, and the reservations that would get
-	// other taxes
-	DryRun *bool
-}
-
-func (params *UpdatePropertyParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// Update: Change a property.
-//
-// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
-// taxes also apply to the open nights and extras of existing reservations, within about a minute: see
-// `getTaxChange`.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) Update(ctx context.Context, hotelID string, body *PropertyUpdate, params *UpdatePropertyParams, options ...Option) (*Property, error) {
-	return send[Property](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}", hotelID),
-		query:  params.query(),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateBlock: Change a block.
-//
-// Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `rooms`. It cannot
-// have fewer rooms than are picked up: 409 `inventory-below-taken` names the `night`. Its reservations keep
-// their prices and payers.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateBlock(ctx context.Context, hotelID string, blockID string, body *BlockUpdate, options ...Option) (*Block, error) {
-	return send[Block](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}", hotelID, blockID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateChannelConnection: Map rooms and rates, or switch the connection.
-//
-// While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel
-// manager, and its bookings become reservations. A room that leaves the mapping is closed there.
-//
-// Scope: `connections:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateChannelConnection(ctx context.Context, hotelID string, body *ChannelConnectionUpdate, options ...Option) (*ChannelConnection, error) {
-	return send[ChannelConnection](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/channel-connection", hotelID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateCompany: Change a company.
-//
-// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be
-// deleted: set `active` to false.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateCompany(ctx context.Context, hotelID string, companyID string, body *CompanyUpdate, options ...Option) (*Company, error) {
-	return send[Company](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}", hotelID, companyID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateExtra: Change an extra.
-//
-// It keeps its id under another name. Reservations keep the price that they have booked.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateExtra(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, options ...Option) (*Extra, error) {
-	return send[Extra](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateGuest: Change a guest.
-//
-// The guest's reservations keep their own contact details, to which their mails are sent.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateGuest(ctx context.Context, hotelID string, guestID string, body *GuestRecordUpdate, options ...Option) (*GuestRecord, error) {
-	return send[GuestRecord](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}", hotelID, guestID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdatePhoto: Change a photo.
-//
-// Its description, its room type, or its place among the photos of the property.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdatePhoto(ctx context.Context, hotelID string, photoID string, body *PropertyPhotoUpdate, options ...Option) (*PropertyPhoto, error) {
-	return send[PropertyPhoto](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdatePromotionCode: Change a promotion code.
-//
-// To replace `percent` by `amount`, or the other way round, set the old one to null.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdatePromotionCode(ctx context.Context, hotelID string, promoCode string, body *PromotionUpdate, options ...Option) (*Promotion, error) {
-	return send[Promotion](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateRatePlan: Change a rate plan.
-//
-// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, body *PropertyRatePlanUpdate, options ...Option) (*PropertyRatePlan, error) {
-	return send[PropertyRatePlan](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateRoom: Change a room.
-//
-// Its type can change under the same conditions under which it can be removed.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateRoom(ctx context.Context, hotelID string, roomID string, body *RoomUpdate, options ...Option) (*Room, error) {
-	return send[Room](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateRoomType: Change a room type.
-//
-// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
-//
-// Scope: `hotel:write` or `hotel:manage`.
-func (group *PropertiesAPI) UpdateRoomType(ctx context.Context, hotelID string, roomTypeID string, body *PropertyRoomTypeUpdate, options ...Option) (*PropertyRoomType, error) {
-	return send[PropertyRoomType](ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
-		body:   optional(body),
-	}, options)
-}
-
-// UpdateStaffMember: Change the role of a member of staff.
-//
-// The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409
-// `own-role`.
-//
-// Scope: `staff:write`.
-func (group *PropertiesAPI) UpdateStaffMember(ctx context.Context, hotelID string, userID string, body *StaffMemberUpdate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPatch,
-		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}", hotelID, userID),
-		body:   optional(body),
-	}, options)
 }
 
 // ReservationsAPI has the operations of this group.
 type ReservationsAPI struct{ client *Client }
 
-// AddStays: Add rooms.
+// BookForGuest: Book for a guest.
 //
-// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the
-// price and the terms of their offer, and are the last of `stays`; the other rooms stay as they are. No payment
-// is awaited. A reservation has up to 50 rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or
-// `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing, unless `If-Match` has the present version.
+// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of
+// its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
+// method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
+// `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+//
+// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no
+// free room, and the calendar's restrictions do not apply. It can be cancelled for at least seven days, unless
+// it is checked in or out.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) AddStays(ctx context.Context, reservationID string, body *ReservationStaysCreate, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) BookForGuest(ctx context.Context, hotelID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/stays", reservationID),
+		path:   expand("/v1/hotels/{hotel_id}/reservations", hotelID),
 		body:   optional(body),
 		keyed:  true,
-	}, options)
-}
-
-// AssignRoom: Put a stay into a room.
-//
-// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
-// order; 409 `sold-out` if the room type of an upgrade has no room left.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) AssignRoom(ctx context.Context, reservationID string, stayID string, body *RoomAssignment, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
-		body:   optional(body),
 	}, options)
 }
 
@@ -6326,7 +6783,7 @@ func (group *ReservationsAPI) AssignRoom(ctx context.Context, reservationID stri
 //
 // A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
 // `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with
-// `hotel:manage`, everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409
+// `hotel:manage`, everything is refunded unless it sets a `fee`; it can cancel until check-out. 409
 // `cancellation-closed` afterwards, `wrong-status` after check-in or a no-show. Cancelling again returns the
 // same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
 //
@@ -6335,37 +6792,6 @@ func (group *ReservationsAPI) Cancel(ctx context.Context, reservationID string, 
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/cancel", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CancelStayParams are the parameters of Reservations.CancelStay.
-type CancelStayParams struct {
-	// If true, nothing changes: the response shows the cost
-	DryRun *bool
-}
-
-func (params *CancelStayParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// CancelStay: Cancel one room.
-//
-// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the
-// response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
-// alone (422): cancel the reservation. Repeating it changes nothing.
-//
-// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CancelStay(ctx context.Context, reservationID string, stayID string, body *StayCancel, params *CancelStayParams, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", reservationID, stayID),
-		query:  params.query(),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -6407,118 +6833,6 @@ func (group *ReservationsAPI) Change(ctx context.Context, reservationID string, 
 	}, options)
 }
 
-// ChargeSavedCard: Charge the saved card.
-//
-// After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
-// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
-//
-// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
-// incidentals up to the property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names
-// the `chargeable` amount. Each charge is in the security log.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/charge", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CheckIn: Check a guest in.
-//
-// Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out
-// date, the hotel's local time; otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is
-// dirty, still occupied or missing.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
-		keyed:  true,
-	}, options)
-}
-
-// CheckInStay: Check one room in.
-//
-// Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is
-// not expected.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CheckInStay(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
-		keyed:  true,
-	}, options)
-}
-
-// CheckOutParams are the parameters of Reservations.CheckOut.
-type CheckOutParams struct {
-	// If true, nothing changes: the response shows the reservation as it would be
-	DryRun *bool
-}
-
-func (params *CheckOutParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// CheckOut: Check a guest out.
-//
-// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from
-// `departed_on` on are released and taken off the folio, with their tourist taxes. They incur the fee of the
-// cancellation policy, unless the body sets another. The rest is refunded at the end of the hotel's day. After
-// the stay, a confirmed reservation can be checked out too: its check-in was not recorded. `warnings` has
-// `open_balance` if an amount is still due. A guest who is still checked in after the day of departure gets 409
-// `overstayed`: extend the stay first, or send `keep_price`.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, params *CheckOutParams, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CheckOutStayParams are the parameters of Reservations.CheckOutStay.
-type CheckOutStayParams struct {
-	// If true, nothing changes: the response shows the reservation as it would be
-	DryRun *bool
-}
-
-func (params *CheckOutStayParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// CheckOutStay: Check one room out.
-//
-// Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room,
-// and has the fee of its own cancellation policy.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CheckOutStay(ctx context.Context, reservationID string, stayID string, body *ReservationCheckOut, params *CheckOutStayParams, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
-		query:  params.query(),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
 // Confirm: Confirm a reservation without a payment.
 //
 // For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
@@ -6535,24 +6849,6 @@ func (group *ReservationsAPI) Confirm(ctx context.Context, reservationID string,
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/confirm", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CorrectExternalAmount: Correct an amount of a portal or a former system.
-//
-// Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be
-// paid back. A `fee` or a `collected` amount closes the task `portal_amount`, and stands until the portal states
-// another. No card is charged or refunded. A reservation without such an amount gets 409. For the money of a
-// former system, people need a recent sign-in. Repeating it changes nothing. `If-Match` and `ETag` have the
-// version of the reservation.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) CorrectExternalAmount(ctx context.Context, reservationID string, body *ExternalAmountCorrect, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/correct-external-amount", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -6576,115 +6872,30 @@ func (group *ReservationsAPI) Create(ctx context.Context, body *ReservationCreat
 	}, options)
 }
 
-// CreateFolioLine: Post a line to a folio.
+// ExtendDeposit: Extend the time to pay a deposit.
 //
-// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
-// `total`. With `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can
-// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs
-// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
-// `If-Match` and `ETag` have the version of the reservation.
-//
-// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*FolioLine, error) {
-	return send[FolioLine](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/folio/lines", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateInvoice: Issue an invoice.
-//
-// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
-// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. It replaces the
-// `simplified` invoices of these charges, which get credit notes, and is mailed to its payer. Without a `vat_id`
-// of the property it is a plain bill.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
-	return send[Invoice](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateMessage: Write to a guest.
-//
-// Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the
-// reservation lists it with its status. A reservation has at most 40 messages. Within 24 hours, a person can
-// write to 20 addresses, and to 100 after a recent sign-in. All callers of a property together can write to 100,
-// plus two for each room. Beyond that the answer is 429.
+// Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CreateMessage(ctx context.Context, reservationID string, body *ReservationMessageCreate, options ...Option) (*ReservationMessage, error) {
-	return send[ReservationMessage](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/messages", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateNote: Add a note to a reservation.
-//
-// For colleagues: guests do not see it. A reservation has at most 100 notes.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) CreateNote(ctx context.Context, reservationID string, body *NoteCreate, options ...Option) (*ReservationNote, error) {
-	return send[ReservationNote](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/notes", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// CreateWriteOff: Write off a balance.
-//
-// Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they
-// are. A payment that comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts
-// are written off on its account. People need a recent sign-in. `If-Match` and `ETag` have the version of the
-// reservation.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) CreateWriteOff(ctx context.Context, reservationID string, body *WriteOffCreate, options ...Option) (*FolioLine, error) {
-	return send[FolioLine](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/write-offs", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ExplainRefund: Explain a refund.
-//
-// A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected
-// automatically. This makes it a discount, or confirms that it is due again. Repeating it changes nothing.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) ExplainRefund(ctx context.Context, reservationID string, body *RefundExplain, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) ExtendDeposit(ctx context.Context, reservationID string, body *DepositExtend, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/explain-refund", reservationID),
+		path:   expand("/v1/reservations/{reservation_id}/extend-deposit", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
 
-// ExtendDeadline: Extend an option or the time to pay a deposit.
+// ExtendOption: Extend an option.
 //
 // Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
-// with it. 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a
-// confirmed reservation another due date, which sends no mail.
+// with it. 409 `wrong-status` once it is accepted, released or expired.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) ExtendDeadline(ctx context.Context, reservationID string, body *ReservationExtendDeadline, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) ExtendOption(ctx context.Context, reservationID string, body *OptionExtend, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/extend-deadline", reservationID),
+		path:   expand("/v1/reservations/{reservation_id}/extend-option", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -6716,36 +6927,6 @@ func (group *ReservationsAPI) Get(ctx context.Context, reservationID string, opt
 	}, options)
 }
 
-// GetBillParams are the parameters of Reservations.GetBill.
-type GetBillParams struct {
-	// `booker`, which is the default. For staff also `guest-` with the id of a stay, or the id of a company
-	Payer string
-}
-
-func (params *GetBillParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "payer", params.Payer)
-	}
-	return query
-}
-
-// GetBill: Get the bill as PDF.
-//
-// One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is
-// marked as no tax document, takes no invoice number, and is also available while invoices are turned off. A
-// hold has none.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *ReservationsAPI) GetBill(ctx context.Context, reservationID string, params *GetBillParams, options ...Option) ([]byte, error) {
-	return sendForBytes(ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/bill.pdf", reservationID),
-		query:  params.query(),
-	}, options)
-}
-
 // GetCalendar: Get the stay as a calendar file.
 //
 // iCalendar (RFC 5545), for the guest's calendar.
@@ -6773,46 +6954,86 @@ func (group *ReservationsAPI) GetConfirmation(ctx context.Context, reservationID
 	}, options)
 }
 
-// GetFolio: Get the folio of a reservation.
+// GetHotelReservationsCsvParams are the parameters of Reservations.GetCsvForHotel.
+type GetHotelReservationsCsvParams struct {
+	// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+	// booking
+	DateType BookingDateType
+	// The first date
+	From string
+	// The last date, included
+	To string
+	// Only with this status
+	Status ReservationStatus
+	// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+	Source string
+	// Only of this company
+	CompanyID string
+	// Only pick-ups of this block
+	BlockID string
+}
+
+func (params *GetHotelReservationsCsvParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date_type", params.DateType)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "status", params.Status)
+		set(query, "source", params.Source)
+		set(query, "company_id", params.CompanyID)
+		set(query, "block_id", params.BlockID)
+	}
+	return query
+}
+
+// GetCsvForHotel: Get the reservations of a hotel as CSV.
 //
-// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose
-// payer is the guest of a room.
+// One file with all items of `listHotelReservations`, and a row for each.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *ReservationsAPI) GetFolio(ctx context.Context, reservationID string, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
+func (group *ReservationsAPI) GetCsvForHotel(ctx context.Context, hotelID string, params *GetHotelReservationsCsvParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/folio", reservationID),
+		path:   expand("/v1/hotels/{hotel_id}/reservations.csv", hotelID),
+		query:  params.query(),
 	}, options)
 }
 
-// GetRegistration: Get the registration form of a stay.
-//
-// 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the
-// version of the reservation. Without a recent sign-in, a person gets masked numbers of documents.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *ReservationsAPI) GetRegistration(ctx context.Context, reservationID string, stayID string, options ...Option) (*RegistrationForm, error) {
-	return send[RegistrationForm](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
-	}, options)
+// ImportReservationsParams are the parameters of Reservations.ImportAll.
+type ImportReservationsParams struct {
+	// If true, nothing changes: the response is the result that the import would have
+	DryRun *bool
 }
 
-// GetReviewOfStay: Get the review of a stay.
+func (params *ImportReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// ImportAll: Import reservations.
 //
-// The response says whether it is published. 404 if the stay has no review; a new one can take a second to
-// appear.
+// For managers. Takes the export of a portal or of another program, or a file with the columns `reference`,
+// `check_in`, `check_out`, `room_type`, `adults`, `total` and `status`, and optionally `children`, `name`,
+// `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. Rows with one reference are the rooms of
+// one reservation. Headings and values are recognised where they have one meaning, and listed in `guesses`; the
+// others are `errors` with `settled_by`. Read `warnings` and `unread_columns` of a dry run first.
 //
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *ReservationsAPI) GetReviewOfStay(ctx context.Context, reservationID string, options ...Option) (*Review, error) {
-	return send[Review](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
+// No mail is sent and nothing is charged. A file with an error changes nothing, and neither does a second run.
+// Naming a company also needs `reservations:read`.
+//
+// Scope: `imports:write` or `hotel:manage`.
+func (group *ReservationsAPI) ImportAll(ctx context.Context, hotelID string, body *ReservationImport, params *ImportReservationsParams, options ...Option) (*ReservationImportResult, error) {
+	return send[ReservationImportResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/reservations/import", hotelID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -6885,6 +7106,80 @@ func (group *ReservationsAPI) ListAll(ctx context.Context, params *ListReservati
 	}}
 }
 
+// ListHotelReservationsParams are the parameters of Reservations.ListForHotel.
+type ListHotelReservationsParams struct {
+	// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+	// booking
+	DateType BookingDateType
+	// The first date
+	From string
+	// The last date, included
+	To string
+	// Only with this status
+	Status ReservationStatus
+	// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+	Source string
+	// Only of this company
+	CompanyID string
+	// Only pick-ups of this block
+	BlockID string
+	// Only if changed at or after this instant, in the order of the changes
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListHotelReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date_type", params.DateType)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "status", params.Status)
+		set(query, "source", params.Source)
+		set(query, "company_id", params.CompanyID)
+		set(query, "block_id", params.BlockID)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListForHotel: List the reservations of a hotel.
+//
+// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) ListForHotel(ctx context.Context, hotelID string, params *ListHotelReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/reservations", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListForHotelAll returns what ListForHotel returns, from all pages. Pages are read when they are needed.
+func (group *ReservationsAPI) ListForHotelAll(ctx context.Context, hotelID string, params *ListHotelReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListHotelReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListForHotel(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListReservationHistoryParams are the parameters of Reservations.ListHistory.
 type ListReservationHistoryParams struct {
 	// The maximum number of items of the page. If omitted, the page has all items.
@@ -6934,173 +7229,22 @@ func (group *ReservationsAPI) ListHistoryAll(ctx context.Context, reservationID 
 	}}
 }
 
-// ListReservationInvoicesParams are the parameters of Reservations.ListInvoices.
-type ListReservationInvoicesParams struct {
-	// The maximum number of items of the page. If omitted, the page has all items.
-	Limit int32
-	// The `next_cursor` of the previous page. Valid for the same filters and order only.
-	Cursor string
-}
-
-func (params *ListReservationInvoicesParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "limit", params.Limit)
-		set(query, "cursor", params.Cursor)
-	}
-	return query
-}
-
-// ListInvoices: List the invoices of a reservation.
-//
-// With their credit notes, in the order of their issue.
-//
-// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
-// `books:read` or `exports:read` or `hotel:manage`.
-func (group *ReservationsAPI) ListInvoices(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) (*InvoicePage, error) {
-	return send[InvoicePage](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
-		query:  params.query(),
-	}, options)
-}
-
-// ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
-func (group *ReservationsAPI) ListInvoicesAll(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) *Iterator[Invoice] {
-	var next ListReservationInvoicesParams
-	if params != nil {
-		next = *params
-	}
-	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
-		if cursor != "" {
-			next.Cursor = cursor
-		}
-		result, err := group.ListInvoices(ctx, reservationID, &next, options...)
-		if err != nil {
-			return nil, err
-		}
-		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
-	}}
-}
-
-// MoveFolioLines: Move charges to another payer.
-//
-// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move.
-// Discounts go with their charges. A payer who has paid for the charges is then owed that money: it is refunded
-// only when staff refunds the payment. 409 `not-payable` while a payment is open. Repeating it changes nothing.
-// `If-Match` and `ETag` have the version of the reservation.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) MoveFolioLines(ctx context.Context, reservationID string, body *FolioLinesMove, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/folio/move-lines", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// NoShow: Mark a reservation as a no-show.
-//
-// For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs
-// the cancellation fee at that time, and releases the rooms. The rest is refunded at the end of the day, because
-// until then the no-show can be undone.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
-		keyed:  true,
-	}, options)
-}
-
-// NoShowStay: Mark one room as a no-show.
-//
-// Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) NoShowStay(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
-		keyed:  true,
-	}, options)
-}
-
 // Reinstate: Reinstate a cancelled reservation.
 //
 // It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free.
 // Restrictions do not apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the
 // guest is mailed. Money that has gone back is due again, and is never collected automatically. If the guest or
 // a partner has cancelled, the saved card is not charged for the rest either: they get a payment link. A hold,
-// and a booking that its portal has cancelled, get 409 `not-reinstatable`. Repeating it changes nothing.
+// and a booking that its portal has cancelled, get 409 `not-reinstatable`. The `reason` is kept as a note for
+// staff. Repeating it changes nothing.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) Reinstate(ctx context.Context, reservationID string, body *ReservationReinstate, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) Reinstate(ctx context.Context, reservationID string, body *CorrectionReason, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/reinstate", reservationID),
 		body:   optional(body),
 		keyed:  true,
-	}, options)
-}
-
-// RemoveCompany: Remove the company of a reservation.
-//
-// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
-// company has a valid invoice for the reservation: cancel that first, or set `pays` to `nothing`.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) RemoveCompany(ctx context.Context, reservationID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
-	}, options)
-}
-
-// RemovePortal: Remove the portal of a reservation.
-//
-// Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the
-// amount that the portal was to collect. If it has such an amount or a commission, this needs `refunds:write`.
-// Repeating it changes nothing.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) RemovePortal(ctx context.Context, reservationID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
-	}, options)
-}
-
-// ReverseFolioLine: Reverse a line of a folio.
-//
-// Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other
-// lines get 409 `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off
-// needs `refunds:write`. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
-// reservation.
-//
-// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, body *FolioLineReverse, options ...Option) (*FolioLine, error) {
-	return send[FolioLine](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse", reservationID, lineNumber),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// ReviewStay: Review a stay.
-//
-// Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
-// same request changes nothing; another review is refused with 409.
-//
-// Scope: `reservations:write`.
-func (group *ReservationsAPI) ReviewStay(ctx context.Context, reservationID string, body *ReviewCreate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
-		body:   optional(body),
 	}, options)
 }
 
@@ -7114,21 +7258,6 @@ func (group *ReservationsAPI) RevokeLinks(ctx context.Context, reservationID str
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/links", reservationID),
-	}, options)
-}
-
-// SendKeys: Send a guest the keys.
-//
-// Mails the property's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from
-// two days before arrival, once the stay is paid or guaranteed. Until then the night audit has the task
-// `keys_withheld` on the day of arrival. 422 if the property has no such text, or the guest has no address.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) SendKeys(ctx context.Context, reservationID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/send-keys", reservationID),
-		keyed:  true,
 	}, options)
 }
 
@@ -7146,189 +7275,6 @@ func (group *ReservationsAPI) SendLink(ctx context.Context, reservationID string
 	}, options)
 }
 
-// SendPaymentLink: Mail the guest a payment link.
-//
-// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
-// is due or a payment is open.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) SendPaymentLink(ctx context.Context, reservationID string, body *PaymentLinkCreate, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/payment-link", reservationID),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// SetCompany: Set the company of a reservation.
-//
-// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
-// company's account or back, as `pays` states, and so do later ones. Nothing is refunded. A new company brings
-// its present commission. 409 if it would replace a company that has a valid invoice for the reservation.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) SetCompany(ctx context.Context, reservationID string, body *ReservationCompanyCreate, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetFolioRouting: Set the payers of new charges.
-//
-// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so
-// far are moved as by `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) SetFolioRouting(ctx context.Context, reservationID string, body *FolioRoutingCreate, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/folio/routing", reservationID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetPortal: Set the portal of a reservation.
-//
-// Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or
-// corrects them. Its rooms and prices stay, and a deposit is no longer asked for. The amounts stand until the
-// portal states its own. 422 if another reservation has the number, or once the portal has sent the booking.
-// Repeating it changes nothing.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) SetPortal(ctx context.Context, reservationID string, body *ReservationPortalCreate, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/portal", reservationID),
-		body:   optional(body),
-	}, options)
-}
-
-// SetRegistration: Fill in the registration form of a stay.
-//
-// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
-// confirmation until the room is checked in, and staff also later.
-//
-// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID string, stayID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
-	return send[RegistrationForm](ctx, group.client, call{
-		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
-		body:   optional(body),
-	}, options)
-}
-
-// SplitFolioLine: Split a charge.
-//
-// An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its
-// discounts. A night or an extra stays whole and needs another `payer`: two lines of the kind `share` pass
-// `amount` to that payer, up to what its discounts have left. They follow the charge and lapse with it, and
-// reversing either takes both back. Other lines, and those on a valid invoice, get 409 `not-splittable`. Nothing
-// is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
-//
-// Scope: `billing:write` or `hotel:manage`.
-func (group *ReservationsAPI) SplitFolioLine(ctx context.Context, reservationID string, lineNumber int64, body *FolioLineSplit, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/split", reservationID, lineNumber),
-		body:   optional(body),
-		keyed:  true,
-	}, options)
-}
-
-// UndoCheckIn: Undo a check-in.
-//
-// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
-// nothing.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoCheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
-	}, options)
-}
-
-// UndoCheckOut: Undo a check-out.
-//
-// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was
-// no check-in. Nights that an early departure released are taken again if they are free; otherwise 409
-// `sold-out` with the `night`, and nothing changes.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
-	}, options)
-}
-
-// UndoNoShow: Undo a no-show.
-//
-// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept
-// or refunded. Its nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and
-// nothing changes.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoNoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
-	}, options)
-}
-
-// UndoStayCheckIn: Undo the check-in of one room.
-//
-// Like `undoCheckIn`: the room is expected again.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoStayCheckIn(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
-	}, options)
-}
-
-// UndoStayCheckOut: Undo the check-out of one room.
-//
-// Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the
-// whole booking, such as a discount.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoStayCheckOut(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
-	}, options)
-}
-
-// UndoStayNoShow: Undo the no-show of one room.
-//
-// Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole
-// booking, such as a discount.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UndoStayNoShow(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
-	}, options)
-}
-
-// UnlockRoom: Unlock the room of a stay.
-//
-// Before check-in. The stay gets its room automatically again, and an upgrade ends.
-//
-// Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) UnlockRoom(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
-	}, options)
-}
-
 // Update: Change guest details or special requests.
 //
 // A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
@@ -7339,20 +7285,6 @@ func (group *ReservationsAPI) Update(ctx context.Context, reservationID string, 
 		method: http.MethodPatch,
 		path:   expand("/v1/reservations/{reservation_id}", reservationID),
 		body:   optional(body),
-	}, options)
-}
-
-// WaiveFees: Waive unpaid fees.
-//
-// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
-// changes nothing.
-//
-// Scope: `refunds:write` or `hotel:manage`.
-func (group *ReservationsAPI) WaiveFees(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
-	return send[Reservation](ctx, group.client, call{
-		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/waive-fees", reservationID),
-		keyed:  true,
 	}, options)
 }
 
@@ -7383,6 +7315,67 @@ func (group *ReviewsAPI) Answer(ctx context.Context, reviewID string, body *Revi
 		path:   expand("/v1/reviews/{review_id}/answer", reviewID),
 		body:   optional(body),
 	}, options)
+}
+
+// GetForReservation: Get the review of a stay.
+//
+// The response says whether it is published. 404 if the stay has no review; a new one can take a second to
+// appear.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReviewsAPI) GetForReservation(ctx context.Context, reservationID string, options ...Option) (*Review, error) {
+	return send[Review](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
+	}, options)
+}
+
+// ListReviewsParams are the parameters of Reviews.List.
+type ListReviewsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListReviewsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the reviews of a hotel.
+//
+// Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then
+// it is the rating with which the hotel was imported.
+func (group *ReviewsAPI) List(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) (*ReviewPage, error) {
+	return send[ReviewPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/reviews", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *ReviewsAPI) ListAll(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) *Iterator[Review] {
+	var next ListReviewsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Review]{next: func(cursor string) (*page[Review], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Review]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // ListPendingReviewsParams are the parameters of Reviews.ListPending.
@@ -7473,6 +7466,521 @@ func (group *ReviewsAPI) RemoveAnswer(ctx context.Context, reviewID string, opti
 	}, options)
 }
 
+// SetForReservation: Review a stay.
+//
+// Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
+// same request changes nothing; another review is refused with 409.
+//
+// Scope: `reservations:write`.
+func (group *ReviewsAPI) SetForReservation(ctx context.Context, reservationID string, body *ReviewCreate, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// RoomTypesAPI has the operations of this group.
+type RoomTypesAPI struct{ client *Client }
+
+// Create: Add a room type.
+//
+// With its rate plans. The `ETag` is the version of the hotel.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RoomTypesAPI) Create(ctx context.Context, hotelID string, body *HotelRoomTypeCreate, options ...Option) (*HotelRoomType, error) {
+	return send[HotelRoomType](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/room-types", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a room type.
+//
+// With its rate plans. The `ETag` is the version of the hotel.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *RoomTypesAPI) Get(ctx context.Context, hotelID string, roomTypeID string, options ...Option) (*HotelRoomType, error) {
+	return send[HotelRoomType](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
+	}, options)
+}
+
+// ListRoomTypesParams are the parameters of RoomTypes.List.
+type ListRoomTypesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRoomTypesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the room types.
+//
+// Including those that are off sale.
+//
+// Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+func (group *RoomTypesAPI) List(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) (*HotelRoomTypePage, error) {
+	return send[HotelRoomTypePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/room-types", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *RoomTypesAPI) ListAll(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) *Iterator[HotelRoomType] {
+	var next ListRoomTypesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelRoomType]{next: func(cursor string) (*page[HotelRoomType], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelRoomType]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Update: Change a room type.
+//
+// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RoomTypesAPI) Update(ctx context.Context, hotelID string, roomTypeID string, body *HotelRoomTypeUpdate, options ...Option) (*HotelRoomType, error) {
+	return send[HotelRoomType](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
+		body:   optional(body),
+	}, options)
+}
+
+// RoomsAPI has the operations of this group.
+type RoomsAPI struct{ client *Client }
+
+// Create: Add a room.
+//
+// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
+// number.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RoomsAPI) Create(ctx context.Context, hotelID string, body *RoomCreate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateOutage: Take a room out of order.
+//
+// Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes
+// overbooked, and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a
+// stay, while its type has a free room: move them first. The response is the room, whose `outages` have the
+// period; its first night identifies it.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *RoomsAPI) CreateOutage(ctx context.Context, hotelID string, roomID string, body *RoomOutageCreate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/outages", hotelID, roomID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Delete: Remove a room.
+//
+// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RoomsAPI) Delete(ctx context.Context, hotelID string, roomID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}", hotelID, roomID),
+	}, options)
+}
+
+// EndOutage: Return a room to service.
+//
+// Nights that are over stay out of order. Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *RoomsAPI) EndOutage(ctx context.Context, hotelID string, roomID string, firstNight string, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/outages/{first_night}", hotelID, roomID, firstNight),
+	}, options)
+}
+
+// Get: Get a room.
+//
+// Returns a numbered room with its condition and its periods out of order.
+//
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *RoomsAPI) Get(ctx context.Context, hotelID string, roomID string, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}", hotelID, roomID),
+	}, options)
+}
+
+// GetRoomCalendarParams are the parameters of Rooms.GetCalendar.
+type GetRoomCalendarParams struct {
+	// The feed of the portal that reads it, as in that feed's `calendar_url`
+	FeedID string
+}
+
+func (params *GetRoomCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "feed_id", params.FeedID)
+	}
+	return query
+}
+
+// GetCalendar: Get a room's calendar feed.
+//
+// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by
+// another portal, or its type is closed or sold out. It has no data about guests.
+func (group *RoomsAPI) GetCalendar(ctx context.Context, hotelID string, roomID string, params *GetRoomCalendarParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/calendar.ics", hotelID, roomID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetCalendarLink: Get the address of a room's calendar feed.
+//
+// It has the nights on which the room is taken. Keep it secret: it needs no access token.
+//
+// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+func (group *RoomsAPI) GetCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+	return send[RoomCalendarLink](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+	}, options)
+}
+
+// ListRoomsParams are the parameters of Rooms.List.
+type ListRoomsParams struct {
+	// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and
+	// departures do not count
+	UpdatedSince time.Time
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRoomsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the rooms.
+//
+// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
+// guests, and all staff can read it.
+//
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *RoomsAPI) List(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) (*RoomPage, error) {
+	return send[RoomPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/rooms", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *RoomsAPI) ListAll(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) *Iterator[Room] {
+	var next ListRoomsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Room]{next: func(cursor string) (*page[Room], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Room]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ReplaceCalendarLink: Replace the address of a room's calendar feed.
+//
+// The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
+//
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *RoomsAPI) ReplaceCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+	return send[RoomCalendarLink](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		keyed:  true,
+	}, options)
+}
+
+// SetCondition: Set the condition of a room.
+//
+// For housekeepers, receptionists and managers.
+//
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *RoomsAPI) SetCondition(ctx context.Context, hotelID string, roomID string, body *RoomConditionUpdate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}/condition", hotelID, roomID),
+		body:   optional(body),
+	}, options)
+}
+
+// Update: Change a room.
+//
+// Its type can change under the same conditions under which it can be removed.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *RoomsAPI) Update(ctx context.Context, hotelID string, roomID string, body *RoomUpdate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/rooms/{room_id}", hotelID, roomID),
+		body:   optional(body),
+	}, options)
+}
+
+// SalesAPI has the operations of this group.
+type SalesAPI struct{ client *Client }
+
+// Create: Record a sale without a booking.
+//
+// It is charged and paid in one step, and counts on the present business day. Cash is rounded to the hotel's
+// `cash_step_amount`, and goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second
+// sale.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *SalesAPI) Create(ctx context.Context, hotelID string, body *SaleCreate, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/sales", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get a sale without a booking.
+//
+// With its lines and taxes, from which a till can print a receipt.
+//
+// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+func (group *SalesAPI) Get(ctx context.Context, hotelID string, saleNumber int32, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/sales/{sale_number}", hotelID, saleNumber),
+	}, options)
+}
+
+// ListSalesParams are the parameters of Sales.List.
+type ListSalesParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListSalesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List the sales without a booking.
+//
+// The latest first, including those that were reversed.
+//
+// Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+func (group *SalesAPI) List(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) (*SalePage, error) {
+	return send[SalePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/sales", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *SalesAPI) ListAll(ctx context.Context, hotelID string, params *ListSalesParams, options ...Option) *Iterator[Sale] {
+	var next ListSalesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Sale]{next: func(cursor string) (*page[Sale], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Sale]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Reverse: Reverse a sale without a booking.
+//
+// Takes back all its lines and its payment on the present business day. Staff returns any money by hand.
+// Repeating it changes nothing.
+//
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *SalesAPI) Reverse(ctx context.Context, hotelID string, saleNumber int32, body *SaleReverse, options ...Option) (*Sale, error) {
+	return send[Sale](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/sales/{sale_number}/reverse", hotelID, saleNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SearchAPI has the operations of this group.
+type SearchAPI struct{ client *Client }
+
+// GetHotelProfile: Get a hotel.
+//
+// Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+func (group *SearchAPI) GetHotelProfile(ctx context.Context, hotelID string, options ...Option) (*HotelProfile, error) {
+	return send[HotelProfile](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/search/hotels/{hotel_id}", hotelID),
+	}, options)
+}
+
+// SearchHotelsParams are the parameters of Search.ListHotels.
+type SearchHotelsParams struct {
+	// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
+	// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
+	// required.
+	City string
+	// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+	Near string
+	// The radius around `near`, in kilometres. The default is 25.
+	RadiusKm float64
+	// The check-in date. Requires `check_out`.
+	CheckIn string
+	// The check-out date, at most 60 nights after `check_in`.
+	CheckOut string
+	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+	// each room if there are more rooms.
+	Guests int32
+	// In place of `guests`: the number of adults, to which the `children` are added.
+	Adults int32
+	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
+	Children string
+	// The number of rooms, all of one room type.
+	Rooms int32
+	// The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest
+	// price of a night.
+	MinPrice int64
+	// The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest
+	// price of a night.
+	MaxPrice int64
+	// The accepted numbers of stars, separated by commas, such as `4,5`.
+	Stars string
+	// The required amenities, separated by commas, such as `wifi,pool`.
+	Amenities string
+	// Whether only offers are considered whose cancellation is free until a later time than now. Without dates,
+	// hotels with such a rate plan are returned.
+	FreeCancellation *bool
+	// Whether the response has `count`, the number of hotels on all pages.
+	Count *bool
+	// The sort order. The default is `recommended`.
+	Sort HotelSort
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *SearchHotelsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "city", params.City)
+		set(query, "near", params.Near)
+		set(query, "radius_km", params.RadiusKm)
+		set(query, "check_in", params.CheckIn)
+		set(query, "check_out", params.CheckOut)
+		set(query, "guests", params.Guests)
+		set(query, "adults", params.Adults)
+		set(query, "children", params.Children)
+		set(query, "rooms", params.Rooms)
+		set(query, "min_price", params.MinPrice)
+		set(query, "max_price", params.MaxPrice)
+		set(query, "stars", params.Stars)
+		set(query, "amenities", params.Amenities)
+		set(query, "free_cancellation", params.FreeCancellation)
+		set(query, "count", params.Count)
+		set(query, "sort", params.Sort)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListHotels: List hotels of a place.
+//
+// With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
+// mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels
+// with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
+// best rated or the nearest ones.
+func (group *SearchAPI) ListHotels(ctx context.Context, params *SearchHotelsParams, options ...Option) (*HotelList, error) {
+	return send[HotelList](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/search/hotels"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListHotelsAll returns what ListHotels returns, from all pages. Pages are read when they are needed.
+func (group *SearchAPI) ListHotelsAll(ctx context.Context, params *SearchHotelsParams, options ...Option) *Iterator[HotelItem] {
+	var next SearchHotelsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelItem]{next: func(cursor string) (*page[HotelItem], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListHotels(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelItem]{items: result.Items, cursor: result.NextCursor}, nil
+	}}
+}
+
 // SecurityLogAPI has the operations of this group.
 type SecurityLogAPI struct{ client *Client }
 
@@ -7527,6 +8035,61 @@ func (group *SecurityLogAPI) ListAll(ctx context.Context, params *ListSecurityEn
 			next.Cursor = cursor
 		}
 		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[SecurityEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListHotelSecurityEntriesParams are the parameters of SecurityLog.ListForHotel.
+type ListHotelSecurityEntriesParams struct {
+	// Only entries of this kind
+	Kind string
+	// Only actions of this user, OAuth client or service
+	Actor string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListHotelSecurityEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "kind", params.Kind)
+		set(query, "actor", params.Actor)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListForHotel: Get the security log of a hotel.
+//
+// The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many
+// guests' data. `getStaff` has the names of the actors.
+//
+// Scope: `staff:read` or `staff:write`.
+func (group *SecurityLogAPI) ListForHotel(ctx context.Context, hotelID string, params *ListHotelSecurityEntriesParams, options ...Option) (*SecurityEntryPage, error) {
+	return send[SecurityEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/security-log", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListForHotelAll returns what ListForHotel returns, from all pages. Pages are read when they are needed.
+func (group *SecurityLogAPI) ListForHotelAll(ctx context.Context, hotelID string, params *ListHotelSecurityEntriesParams, options ...Option) *Iterator[SecurityEntry] {
+	var next ListHotelSecurityEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[SecurityEntry]{next: func(cursor string) (*page[SecurityEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListForHotel(ctx, hotelID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
@@ -7706,6 +8269,422 @@ func (group *SigningKeysAPI) Withdraw(ctx context.Context, keyID string, options
 	}, options)
 }
 
+// StaffAPI has the operations of this group.
+type StaffAPI struct{ client *Client }
+
+// Get: Get the staff of a hotel.
+//
+// For managers of the hotel and administrators.
+//
+// Scope: `staff:read` or `staff:write`.
+func (group *StaffAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Staff, error) {
+	return send[Staff](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/staff", hotelID),
+	}, options)
+}
+
+// GetInvitation: Get an invitation.
+//
+// It is not found once it is accepted, revoked or expired.
+//
+// Scope: `staff:read` or `staff:write`.
+func (group *StaffAPI) GetInvitation(ctx context.Context, hotelID string, email string, options ...Option) (*Invitation, error) {
+	return send[Invitation](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/invitations/{email}", hotelID, email),
+	}, options)
+}
+
+// Invite: Invite somebody to the staff of a hotel.
+//
+// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
+//
+// Scope: `staff:write`.
+func (group *StaffAPI) Invite(ctx context.Context, hotelID string, body *InvitationCreate, options ...Option) (*Invitation, error) {
+	return send[Invitation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/invitations", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// RemoveMember: Remove a member of staff.
+//
+// The user is signed out. Nobody can remove themselves: 409 `own-role`.
+//
+// Scope: `staff:write`.
+func (group *StaffAPI) RemoveMember(ctx context.Context, hotelID string, userID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/staff/{user_id}", hotelID, userID),
+	}, options)
+}
+
+// RevokeInvitation: Take back an invitation.
+//
+// Without effect if there is none.
+//
+// Scope: `staff:write`.
+func (group *StaffAPI) RevokeInvitation(ctx context.Context, hotelID string, email string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/invitations/{email}", hotelID, email),
+	}, options)
+}
+
+// SetName: Set the name of a colleague.
+//
+// All postings of this user at the hotel show it. It begins as the name of the account, does not follow changes
+// of the account, and is kept for as long as invoices are. The user can be one of another server, whose postings
+// were imported. A name that a colleague has gets a number, as in `Ada King(2)`.
+//
+// Scope: `staff:write`.
+func (group *StaffAPI) SetName(ctx context.Context, hotelID string, userID string, body *StaffNameCreate, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/staff/{user_id}/name", hotelID, userID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateMember: Change the role of a member of staff.
+//
+// The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409
+// `own-role`.
+//
+// Scope: `staff:write`.
+func (group *StaffAPI) UpdateMember(ctx context.Context, hotelID string, userID string, body *StaffMemberUpdate, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/hotels/{hotel_id}/staff/{user_id}", hotelID, userID),
+		body:   optional(body),
+	}, options)
+}
+
+// StaysAPI has the operations of this group.
+type StaysAPI struct{ client *Client }
+
+// Add: Add rooms.
+//
+// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the
+// price and the terms of their offer, and are the last of `stays`; the other rooms stay as they are. No payment
+// is awaited. A reservation has up to 50 rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or
+// `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing, unless `If-Match` has the present version.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) Add(ctx context.Context, reservationID string, body *ReservationStaysCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// AssignRoom: Put a stay into a room.
+//
+// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
+// order; 409 `sold-out` if the room type of an upgrade has no room left.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) AssignRoom(ctx context.Context, reservationID string, stayID string, body *RoomAssignment, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
+		body:   optional(body),
+	}, options)
+}
+
+// CancelStayParams are the parameters of Stays.Cancel.
+type CancelStayParams struct {
+	// If true, nothing changes: the response shows the cost
+	DryRun *bool
+}
+
+func (params *CancelStayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Cancel: Cancel one room.
+//
+// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the
+// response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
+// alone (422): cancel the reservation. Repeating it changes nothing.
+//
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *StaysAPI) Cancel(ctx context.Context, reservationID string, stayID string, body *StayCancel, params *CancelStayParams, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", reservationID, stayID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CheckIn: Check one room in.
+//
+// Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is
+// not expected.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) CheckIn(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
+		keyed:  true,
+	}, options)
+}
+
+// CheckOutStayParams are the parameters of Stays.CheckOut.
+type CheckOutStayParams struct {
+	// If true, nothing changes: the response shows the reservation as it would be
+	DryRun *bool
+}
+
+func (params *CheckOutStayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// CheckOut: Check one room out.
+//
+// Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room,
+// and has the fee of its own cancellation policy.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) CheckOut(ctx context.Context, reservationID string, stayID string, body *ReservationCheckOut, params *CheckOutStayParams, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// GetRegistration: Get the registration form of a stay.
+//
+// 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the
+// version of the reservation. Without a recent sign-in, a person gets masked numbers of documents.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *StaysAPI) GetRegistration(ctx context.Context, reservationID string, stayID string, options ...Option) (*RegistrationForm, error) {
+	return send[RegistrationForm](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
+	}, options)
+}
+
+// ListStaysParams are the parameters of Stays.List.
+type ListStaysParams struct {
+	// The status; by default `in_house`
+	Status StayStatus
+	// Only in the room with this number on its door. Case is ignored.
+	RoomNumber string
+	// Only with this date of departure, for the statuses `in_house` and `departed`. By default all that are in house
+	// are listed, or those that have departed on the hotel's business date.
+	CheckOut string
+	// Only with this check-in date, for the other statuses. By default the hotel's business date.
+	CheckIn string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListStaysParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "status", params.Status)
+		set(query, "room_number", params.RoomNumber)
+		set(query, "check_out", params.CheckOut)
+		set(query, "check_in", params.CheckIn)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List stays by status and room.
+//
+// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
+// by its `id` and `reservation_id`. With `folio:write` alone, only stays that are in house can be listed,
+// without their dates and amounts.
+//
+// Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *StaysAPI) List(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/stays", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *StaysAPI) ListAll(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) *Iterator[HotelStay] {
+	var next ListStaysParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// NoShow: Mark one room as a no-show.
+//
+// Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) NoShow(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
+		keyed:  true,
+	}, options)
+}
+
+// ReleaseRoom: Release the room of a stay.
+//
+// Before check-in. The stay gets its room automatically again, and an upgrade ends.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) ReleaseRoom(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
+	}, options)
+}
+
+// SetRegistration: Fill in the registration form of a stay.
+//
+// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
+// confirmation until the room is checked in, and staff also later.
+//
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *StaysAPI) SetRegistration(ctx context.Context, reservationID string, stayID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
+	return send[RegistrationForm](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
+		body:   optional(body),
+	}, options)
+}
+
+// SwapRooms: Swap the rooms of two stays.
+//
+// Both move or neither, each as with `assignRoom`, so no spare room is needed. The response, `If-Match` and
+// `ETag` are those of the reservation in the path.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) SwapRooms(ctx context.Context, reservationID string, stayID string, body *RoomSwap, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/swap-rooms", reservationID, stayID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// UndoCheckIn: Undo the check-in of one room.
+//
+// Like `undoCheckIn`: the room is expected again.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) UndoCheckIn(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
+	}, options)
+}
+
+// UndoCheckOut: Undo the check-out of one room.
+//
+// Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the
+// whole booking, such as a discount.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) UndoCheckOut(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
+	}, options)
+}
+
+// UndoNoShow: Undo the no-show of one room.
+//
+// Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole
+// booking, such as a discount.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) UndoNoShow(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
+	}, options)
+}
+
+// StripeAccountsAPI has the operations of this group.
+type StripeAccountsAPI struct{ client *Client }
+
+// Get: Get a hotel's Stripe account.
+//
+// With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+//
+// Scope: `bank_details:write`.
+func (group *StripeAccountsAPI) Get(ctx context.Context, hotelID string, options ...Option) (*StripeAccounts, error) {
+	return send[StripeAccounts](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/hotels/{hotel_id}/stripe-account", hotelID),
+	}, options)
+}
+
+// Remove: Remove a hotel's Stripe account.
+//
+// New card payments go to the server's account again. The keys are kept for the refunds and saved cards of
+// earlier payments.
+//
+// Scope: `bank_details:write`.
+func (group *StripeAccountsAPI) Remove(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/hotels/{hotel_id}/stripe-account", hotelID),
+	}, options)
+}
+
+// Set: Set a hotel's Stripe account.
+//
+// New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe,
+// and must be of the server's mode. New keys of the same account replace the old ones. Then add an endpoint at
+// Stripe with the `webhook_url` of the response, and send its `webhook_secret` alone.
+//
+// Scope: `bank_details:write`.
+func (group *StripeAccountsAPI) Set(ctx context.Context, hotelID string, body *StripeAccountUpdate, options ...Option) (*StripeAccounts, error) {
+	return send[StripeAccounts](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/hotels/{hotel_id}/stripe-account", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
 // TemplatesAPI has the operations of this group.
 type TemplatesAPI struct{ client *Client }
 
@@ -7819,9 +8798,9 @@ func (group *TestClocksAPI) Advance(ctx context.Context, hotelID string, body *T
 
 // Create: Create a test clock.
 //
-// From then on the property has a time of its own. Its offers, holds, cancellation deadlines, rules of the front
-// desk, mails and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the
-// bank is the sandbox bank, `test-clock-exists` if the property has one.
+// From then on the hotel has a time of its own. Its offers, holds, cancellation deadlines, rules of the front
+// desk, mails and events follow it; other hotels, payments and tokens do not. 409 `sandbox-only` unless the bank
+// is the sandbox bank, `test-clock-exists` if the hotel has one.
 //
 // Scope: `hotel:write` or `hotel:manage`.
 func (group *TestClocksAPI) Create(ctx context.Context, body *TestClockCreate, options ...Option) (*TestClock, error) {
@@ -7835,7 +8814,7 @@ func (group *TestClocksAPI) Create(ctx context.Context, body *TestClockCreate, o
 
 // Delete: Delete a test clock.
 //
-// The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
+// The hotel is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
 // Other reservations stay, with times that may be in the future.
 //
 // Scope: `hotel:write` or `hotel:manage`.
@@ -7846,9 +8825,9 @@ func (group *TestClocksAPI) Delete(ctx context.Context, hotelID string, options 
 	}, options)
 }
 
-// Get: Get the test clock of a property.
+// Get: Get the test clock of a hotel.
 //
-// Returns the present time at the property.
+// Returns the present time at the hotel.
 //
 // Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *TestClocksAPI) Get(ctx context.Context, hotelID string, options ...Option) (*TestClock, error) {
@@ -7875,9 +8854,9 @@ func (params *ListTestClocksParams) query() url.Values {
 	return query
 }
 
-// List: List the test clocks of the properties that you manage.
+// List: List the test clocks of the hotels that you manage.
 //
-// Sorted by the property's id.
+// Sorted by the hotel's id.
 //
 // Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 func (group *TestClocksAPI) List(ctx context.Context, params *ListTestClocksParams, options ...Option) (*TestClockPage, error) {
@@ -7906,6 +8885,68 @@ func (group *TestClocksAPI) ListAll(ctx context.Context, params *ListTestClocksP
 	}}
 }
 
+// UpgradesAPI has the operations of this group.
+type UpgradesAPI struct{ client *Client }
+
+// BeginUpgradeParams are the parameters of Upgrades.Begin.
+type BeginUpgradeParams struct {
+	// Only check, and return the plan
+	DryRun *bool
+}
+
+func (params *BeginUpgradeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Begin: Begin an upgrade.
+//
+// Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until
+// their nodes run the new program. Create a backup first, and restart the nodes once the state is
+// `waiting_for_restarts`; `auberge upgrade` guides you through these steps. Repeating the request sets the
+// barriers that are missing. A token from `/v1/cluster/token` is accepted.
+//
+// Scope: `cluster:manage`.
+func (group *UpgradesAPI) Begin(ctx context.Context, body *ClusterUpgradeBegin, params *BeginUpgradeParams, options ...Option) (*ClusterUpgradePlan, error) {
+	return send[ClusterUpgradePlan](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/upgrade"),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Cancel: Call an upgrade off.
+//
+// Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the
+// new rules, and once a group has activated them. A token from `/v1/cluster/token` is accepted.
+//
+// Scope: `cluster:manage`.
+func (group *UpgradesAPI) Cancel(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
+	return send[ClusterUpgrade](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/upgrade/cancel"),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get the state of upgrades.
+//
+// The rules that the services run, the program of each node, the upgrade in progress, and the last completed
+// one.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *UpgradesAPI) Get(ctx context.Context, options ...Option) (*ClusterUpgrade, error) {
+	return send[ClusterUpgrade](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/upgrade"),
+	}, options)
+}
+
 // UsersAPI has the operations of this group.
 type UsersAPI struct{ client *Client }
 
@@ -7920,6 +8961,33 @@ func (group *UsersAPI) AcceptInvitations(ctx context.Context, options ...Option)
 		method: http.MethodPost,
 		path:   expand("/v1/users/me/invitations/accept"),
 		keyed:  true,
+	}, options)
+}
+
+// ChangeEmail: Change your email address.
+//
+// A link is mailed to the new address, which is the `pending_email` until the link is opened. That ends all
+// sessions of the account.
+//
+// Scope: `profile`.
+func (group *UsersAPI) ChangeEmail(ctx context.Context, body *EmailChange, options ...Option) (*User, error) {
+	return send[User](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/users/me/email"),
+		body:   optional(body),
+	}, options)
+}
+
+// ChangePassword: Change your password.
+//
+// This ends all sessions of the account.
+//
+// Scope: `profile`.
+func (group *UsersAPI) ChangePassword(ctx context.Context, body *PasswordChange, options ...Option) (*User, error) {
+	return send[User](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/users/me/password"),
+		body:   optional(body),
 	}, options)
 }
 
@@ -8109,9 +9177,7 @@ func (group *UsersAPI) SetRoles(ctx context.Context, body *UserRolesUpdate, opti
 
 // UpdateMe: Change your account.
 //
-// A new password and a new address need the current password. They end all sessions of the account: a new
-// password at once, a new address when the link in the mail to it is opened. Until then, the account keeps its
-// address.
+// Its name or its language. `changeEmail` and `changePassword` change the rest.
 //
 // Scope: `profile`.
 func (group *UsersAPI) UpdateMe(ctx context.Context, body *UserUpdate, options ...Option) (*User, error) {
@@ -8147,9 +9213,9 @@ type WebhookEndpointsAPI struct{ client *Client }
 // of their own.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Create(ctx context.Context, body *WebhookEndpointCreate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
@@ -8164,9 +9230,9 @@ func (group *WebhookEndpointsAPI) Create(ctx context.Context, body *WebhookEndpo
 // With its deliveries. The events stay in the feed.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Delete(ctx context.Context, endpointID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
@@ -8179,9 +9245,9 @@ func (group *WebhookEndpointsAPI) Delete(ctx context.Context, endpointID string,
 // Without its secret, which is only in the responses that create or rotate it.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Get(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodGet,
@@ -8211,9 +9277,9 @@ func (params *ListWebhookEndpointsParams) query() url.Values {
 // Your own, oldest first.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) List(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) (*WebhookEndpointPage, error) {
 	return send[WebhookEndpointPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -8265,9 +9331,9 @@ func (params *ListWebhookDeliveriesParams) query() url.Values {
 // Those of the newest events first, with their attempts, for 30 days.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) ListDeliveries(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) (*WebhookDeliveryPage, error) {
 	return send[WebhookDeliveryPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -8300,9 +9366,9 @@ func (group *WebhookEndpointsAPI) ListDeliveriesAll(ctx context.Context, endpoin
 // filter excludes it. The id of a delivery is that of its event.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) ReplayDelivery(ctx context.Context, endpointID string, eventID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
@@ -8317,9 +9383,9 @@ func (group *WebhookEndpointsAPI) ReplayDelivery(ctx context.Context, endpointID
 // header), so that you can change your installations one after another.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) RotateSecret(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
@@ -8334,9 +9400,9 @@ func (group *WebhookEndpointsAPI) RotateSecret(ctx context.Context, endpointID s
 // `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Test(ctx context.Context, endpointID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
@@ -8350,9 +9416,9 @@ func (group *WebhookEndpointsAPI) Test(ctx context.Context, endpointID string, o
 // Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 //
 // Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
-// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
-// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write`
-// or `exports:read` or `hotel:manage`.
+// `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or
+// `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or
+// `connections:write` or `exports:read` or `hotel:manage`.
 func (group *WebhookEndpointsAPI) Update(ctx context.Context, endpointID string, body *WebhookEndpointUpdate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPatch,

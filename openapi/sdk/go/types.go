@@ -21,13 +21,13 @@ type AccountNumber struct {
 type Accounting struct {
 	// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
 	AccountDigits *int32 `json:"account_digits,omitempty"`
-	// The property's own numbers.
+	// The hotel's own numbers.
 	AccountNumbers []AccountNumber `json:"account_numbers,omitempty"`
 	// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
-	// DATEV batches and in the CSV files of German properties, which then use SKR 03. With a chart, a property
-	// outside Germany is offered DATEV too.
+	// DATEV batches and in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside
+	// Germany is offered DATEV too.
 	Chart ChartOfAccounts `json:"chart,omitempty"`
-	// The number of the property at the tax adviser (Mandantennummer).
+	// The number of the hotel at the tax adviser (Mandantennummer).
 	ClientNumber *int32 `json:"client_number,omitempty"`
 	// The number of the tax adviser at DATEV (Beraternummer).
 	ConsultantNumber *int32 `json:"consultant_number,omitempty"`
@@ -47,14 +47,16 @@ type ActiveRules struct {
 
 // A posting by which staff has lowered a price, taken something back or paid money out.
 type Adjustment struct {
-	// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
-	Amount Balance `json:"amount"`
+	// In minor units. For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+	Amount int64 `json:"amount"`
 	// The user or client that has posted it.
 	By string `json:"by"`
-	// The name that the property keeps for that user.
+	// The name that the hotel keeps for that user.
 	ByName string `json:"by_name,omitempty"`
 	// The company whose account has it.
 	CompanyID string `json:"company_id,omitempty"`
+	// The currency of `amount` (ISO 4217).
+	Currency string `json:"currency"`
 	// The business date of the posting.
 	Date string `json:"date"`
 	// A `refund` goes to a guest or a company, a `payout` is an expense in the cash book, and a `tip_payout` goes to
@@ -79,7 +81,15 @@ type AdjustmentPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// The availability, rates and restrictions of a property.
+// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+type AgreedPriceUnit string
+
+const (
+	AgreedPriceUnitNight AgreedPriceUnit = "night"
+	AgreedPriceUnitStay  AgreedPriceUnit = "stay"
+)
+
+// The availability, rates and restrictions of a hotel.
 type Ari struct {
 	// The currency of all amounts.
 	Currency string `json:"currency"`
@@ -124,9 +134,9 @@ type Article struct {
 	// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
 	// can be posted with any amount.
 	Liability Liability `json:"liability,omitempty"`
-	// The name on bills; unique among the property's articles and extras.
+	// The name on bills; unique among the hotel's articles and extras.
 	Name string `json:"name"`
-	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -140,9 +150,9 @@ type ArticleCreate struct {
 	// Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and
 	// can be posted with any amount.
 	Liability Liability `json:"liability,omitempty"`
-	// The name on bills; unique among the property's articles and extras.
+	// The name on bills; unique among the hotel's articles and extras.
 	Name string `json:"name"`
-	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -155,7 +165,7 @@ type AuditRecord struct {
 	// Details
 	Detail string `json:"detail"`
 	// Sequence number
-	Number int64 `json:"number"`
+	RecordNumber int64 `json:"record_number"`
 	// The node, group or move that it concerns
 	Subject string `json:"subject"`
 	// The action: `move`, `drain`, `lost`, …
@@ -200,18 +210,24 @@ type AuthorizedAppPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// The object after the event.
+type AvailabilityEventData struct {
+	// The rooms of a type that can be sold.
+	Object EventAvailability `json:"object"`
+}
+
 // An encrypted archive of all groups at one point in time, on the disk of a node.
 type Backup struct {
 	// Its size in bytes, or how much is written
 	Bytes int64 `json:"bytes"`
 	// When it was begun
 	CreatedAt time.Time `json:"created_at"`
+	// Why it could not be created, is damaged, or lacks a group
+	Error string `json:"error,omitempty"`
 	// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
 	ID string `json:"id"`
 	// The node that has it
 	Node string `json:"node"`
-	// Why it could not be created, is damaged, or lacks a group
-	Problem string `json:"problem,omitempty"`
 	// The state of a backup.
 	State BackupState `json:"state"`
 }
@@ -301,6 +317,8 @@ const (
 
 // Rooms that are set aside for a group.
 type Block struct {
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Allotments []BlockRooms `json:"allotments"`
 	// The hotel's page with the block's dates and rooms, for its guests.
 	BookingURL string `json:"booking_url"`
 	// The organiser.
@@ -318,7 +336,7 @@ type Block struct {
 	// The most rooms a night that one guest can take by the link, in all bookings and holds with their mailbox,
 	// account or browser. It does not bind staff.
 	GuestRoomsMax int32 `json:"guest_rooms_max"`
-	// The property.
+	// The hotel.
 	HotelID string `json:"hotel_id"`
 	// Its id.
 	ID string `json:"id"`
@@ -333,8 +351,6 @@ type Block struct {
 	PromoCode string `json:"promo_code"`
 	// When its remaining rooms went back on sale.
 	ReleasedAt *time.Time `json:"released_at,omitempty"`
-	// The rooms, within 60 nights. Entries for the same room type and night add up.
-	Rooms []BlockRooms `json:"rooms"`
 	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
 	Status BlockStatus `json:"status"`
 	// When it was last changed or released. A pick-up does not count.
@@ -343,6 +359,8 @@ type Block struct {
 
 // Rooms that are set aside for a group.
 type BlockCreate struct {
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Allotments []BlockRoomsCreate `json:"allotments"`
 	// The organiser.
 	CompanyID string `json:"company_id,omitempty"`
 	// The charges that go to the organiser; by default as for its other bookings. A change applies to later
@@ -358,10 +376,14 @@ type BlockCreate struct {
 	LinkClosed *bool `json:"link_closed,omitempty"`
 	// The name of the group or the event. Guests who open the booking link see it.
 	Name string `json:"name"`
-	// The rooms, within 60 nights. Entries for the same room type and night add up.
-	Rooms []BlockRoomsCreate `json:"rooms"`
 	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
 	Status BlockStatus `json:"status"`
+}
+
+// The object after the event.
+type BlockEventData struct {
+	// A block, without its name, its code and its rooms.
+	Object EventBlock `json:"object"`
 }
 
 // How much a block can cost its organiser.
@@ -442,6 +464,8 @@ const (
 
 // Changes. Absent members are unchanged.
 type BlockUpdate struct {
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Allotments *[]BlockRoomsCreate `json:"allotments,omitempty"`
 	// The organiser.
 	CompanyID *Nullable[string] `json:"company_id,omitempty"`
 	// The charges that go to the organiser; by default as for its other bookings. A change applies to later
@@ -457,8 +481,6 @@ type BlockUpdate struct {
 	LinkClosed *bool `json:"link_closed,omitempty"`
 	// The name of the group or the event. Guests who open the booking link see it.
 	Name *string `json:"name,omitempty"`
-	// The rooms, within 60 nights. Entries for the same room type and night add up.
-	Rooms *[]BlockRoomsCreate `json:"rooms,omitempty"`
 	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
 	Status *BlockStatus `json:"status,omitempty"`
 }
@@ -491,7 +513,7 @@ const (
 	BookingDateTypeBooking BookingDateType = "booking"
 )
 
-// The state of a property's books.
+// The state of a hotel's books.
 type Books struct {
 	// Those of the requested period, by date.
 	ClosedDays []ClosedDay `json:"closed_days"`
@@ -505,6 +527,12 @@ type Books struct {
 	Test bool `json:"test"`
 }
 
+// The object after the event.
+type BusinessDayEventData struct {
+	// A closed day of the books.
+	Object EventBusinessDay `json:"object"`
+}
+
 // The company or person that an invoice is addressed to.
 type Buyer struct {
 	// Street and number.
@@ -515,7 +543,7 @@ type Buyer struct {
 	Country string `json:"country"`
 	// The company or person.
 	Name string `json:"name"`
-	// Absent in places that have none.
+	// The postcode, in places that have one.
 	Postcode string `json:"postcode,omitempty"`
 	// The buyer's order number or cost centre.
 	Reference string `json:"reference,omitempty"`
@@ -529,10 +557,10 @@ type CalendarChange struct {
 	At time.Time `json:"at"`
 	// The user or client that made it.
 	By string `json:"by"`
+	// Counts the changes of the hotel.
+	ChangeNumber int64 `json:"change_number"`
 	// The first night.
 	From string `json:"from"`
-	// Counts the changes of the property.
-	Number int64 `json:"number"`
 	// The room types.
 	RoomTypeIds []string `json:"room_type_ids"`
 	// The last night, included.
@@ -666,8 +694,10 @@ type CalendarNightPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// Changes to each night of a range. Absent fields are unchanged.
+// Changes to each night of a range. Absent members are unchanged.
 type CalendarUpdate struct {
+	// Whether a price of 0 is meant. Otherwise it is refused.
+	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
 	// Whether these days are closed to arrival.
 	ClosedToArrival *bool `json:"closed_to_arrival,omitempty"`
 	// Whether these days are closed to departure.
@@ -690,27 +720,35 @@ type CalendarUpdate struct {
 	Weekdays *[]Weekday `json:"weekdays,omitempty"`
 }
 
+// How much an update of calendars changes. Nights that have its values already do not count.
+type CalendarUpdateResult struct {
+	// The number of dates on which any value changes.
+	NightCount int32 `json:"night_count"`
+	// The number of room types of which any value changes.
+	RoomTypeCount int32 `json:"room_type_count"`
+}
+
 // The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
 // extras.
 type CancellationRule struct {
+	// The fee as the price of so many first nights.
+	FeeNights *int32 `json:"fee_nights,omitempty"`
+	// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+	FeePercent *int32 `json:"fee_percent,omitempty"`
 	// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
 	FreeUntilHours *int32 `json:"free_until_hours,omitempty"`
-	// The fee as the price of so many first nights.
-	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
-	// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
 	// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
 	Steps []CancellationRuleStep `json:"steps,omitempty"`
 }
 
 // A later cancellation fee of a rate plan.
 type CancellationRuleStep struct {
+	// The fee as the price of so many first nights.
+	FeeNights *int32 `json:"fee_nights,omitempty"`
+	// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+	FeePercent *int32 `json:"fee_percent,omitempty"`
 	// The fee begins this many hours before check-in.
 	HoursBefore int32 `json:"hours_before"`
-	// The fee as the price of so many first nights.
-	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
-	// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
 }
 
 // A later cancellation fee.
@@ -718,17 +756,17 @@ type CancellationStep struct {
 	// The fee applies after this instant.
 	BeginsAt time.Time `json:"begins_at"`
 	// The fee for all rooms.
-	Penalty Money `json:"penalty"`
+	Fee Money `json:"fee"`
 }
 
 // The cancellation terms.
 type CancellationTerms struct {
 	// Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
 	CancellableUntil time.Time `json:"cancellable_until"`
+	// The cancellation fee after that.
+	Fee Money `json:"fee"`
 	// Cancellation is free until this instant; null: never free.
 	FreeUntil *time.Time `json:"free_until"`
-	// The cancellation fee after that.
-	Penalty Money `json:"penalty"`
 	// Higher fees that begin later, the earliest first. Omitted if there are none.
 	Steps []CancellationStep `json:"steps,omitempty"`
 }
@@ -759,7 +797,7 @@ type CashDay struct {
 // The takings of a day by one method.
 type CashDayMethod struct {
 	// The method, as in reports.
-	PaidBy string `json:"paid_by"`
+	PaymentMethod string `json:"payment_method"`
 	// The payments, in minor units.
 	ReceivedAmount int64 `json:"received_amount"`
 	// The refunds, in minor units.
@@ -770,7 +808,7 @@ type CashDayMethod struct {
 type CashDayPerson struct {
 	// The user or client, if that is known.
 	By string `json:"by,omitempty"`
-	// The name that the property keeps for that user.
+	// The name that the hotel keeps for that user.
 	ByName string `json:"by_name,omitempty"`
 	// The differences of counts, in minor units; negative if cash was short.
 	DifferenceAmount int64 `json:"difference_amount"`
@@ -792,38 +830,40 @@ type CashEntry struct {
 	Balance Balance `json:"balance"`
 	// The user or client that has handled the cash, if that is known.
 	By string `json:"by,omitempty"`
-	// The name that the property keeps for that user.
+	// The name that the hotel keeps for that user.
 	ByName string `json:"by_name,omitempty"`
 	// The company of a payment or a refund.
 	CompanyID string `json:"company_id,omitempty"`
 	// The business date.
 	Date string `json:"date"`
+	// From 1, without gaps.
+	EntryNumber int64 `json:"entry_number"`
 	// For a `count`: the cash that the drawer should have had, in minor units.
 	ExpectedAmount *int64 `json:"expected_amount,omitempty"`
 	// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe
 	// or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund`
 	// follows that of a reservation, a company or a sale.
 	Kind CashEntryKind `json:"kind"`
-	// From 1, without gaps.
-	Number int64 `json:"number"`
 	// The text that staff has given.
 	Reason string `json:"reason,omitempty"`
 	// The reservation of a payment or a refund.
 	ReservationID string `json:"reservation_id,omitempty"`
-	// The `number` of its reversal.
-	ReversedBy *int64 `json:"reversed_by,omitempty"`
-	// The `number` of the entry that it reverses.
-	Reverses *int64 `json:"reverses,omitempty"`
+	// Its reversal.
+	ReversedByEntryNumber *int64 `json:"reversed_by_entry_number,omitempty"`
+	// The entry that it reverses.
+	ReversesEntryNumber *int64 `json:"reverses_entry_number,omitempty"`
 	// The sale of a payment.
 	SaleNumber *int32 `json:"sale_number,omitempty"`
 }
 
 // An entry that staff makes.
 type CashEntryCreate struct {
-	// In the currency of the property. For a `count`, all cash in the drawer.
-	Amount Money `json:"amount"`
-	// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
-	Kind CashEntryKind `json:"kind"`
+	// In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
+	Amount int64 `json:"amount"`
+	// The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out`
+	// goes to the safe or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count`
+	// states the cash in the drawer.
+	Kind ManualCashKind `json:"kind"`
 	// Required for a `payout`. An erasure keeps it, so it must not name a guest.
 	Reason string `json:"reason,omitempty"`
 }
@@ -855,7 +895,7 @@ type CashEntryPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// Whether a property records payments in cash: `on` or `off`.
+// Whether a hotel records payments in cash: `on` or `off`.
 type CashPayments string
 
 const (
@@ -873,7 +913,7 @@ type ChannelAmounts struct {
 	Commission *Money `json:"commission,omitempty"`
 	// The tourist tax within that price.
 	IncludedTouristTax *Money `json:"included_tourist_tax,omitempty"`
-	// The amount that was paid to the property at the channel manager.
+	// The amount that was paid to the hotel at the channel manager.
 	Paid *Money `json:"paid,omitempty"`
 	// The price of all its rooms.
 	Total *Money `json:"total,omitempty"`
@@ -899,7 +939,7 @@ type ChannelConnection struct {
 	ExchangedAt *time.Time `json:"exchanged_at,omitempty"`
 	// Absent while exchanges succeed.
 	Failure *ChannelFailure `json:"failure,omitempty"`
-	// The properties of the account at the channel manager, as they were last read.
+	// The listings of the account at the channel manager, as they were last read.
 	Listings []ChannelListing `json:"listings"`
 	// Absent until rooms are mapped.
 	Mapping *ChannelMapping `json:"mapping,omitempty"`
@@ -932,7 +972,7 @@ const (
 type ChannelConnectionUpdate struct {
 	// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
 	Active *bool `json:"active,omitempty"`
-	// Replaces the whole mapping. Its property changes only while the connection is off.
+	// Replaces the whole mapping. Its listing changes only while the connection is off.
 	Mapping *ChannelMapping `json:"mapping,omitempty"`
 }
 
@@ -976,12 +1016,14 @@ type ChannelDelivery struct {
 	DepartedOn string `json:"departed_on,omitempty"`
 	// The extras in the total. Omitted if there are none.
 	Extras []BookedExtra `json:"extras,omitempty"`
+	// The fee of a cancellation, a no-show or an early departure.
+	Fee *Money `json:"fee,omitempty"`
 	// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
 	// rest.
 	FeeIfCancelledNow *Money `json:"fee_if_cancelled_now,omitempty"`
 	// The guest of a reservation.
 	Guest *ReservationGuest `json:"guest,omitempty"`
-	// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+	// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
 	// `reservations:read`.
 	GuestID string `json:"guest_id,omitempty"`
 	// The number of guests, with the children.
@@ -1009,8 +1051,6 @@ type ChannelDelivery struct {
 	// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
 	// staff, and omitted if there is none.
 	PayoutDue *Money `json:"payout_due,omitempty"`
-	// The fee of a cancellation, a no-show or an early departure.
-	Penalty *Money `json:"penalty,omitempty"`
 	// The promotion code whose discount the prices have.
 	PromoCode string `json:"promo_code,omitempty"`
 	// The rate plan; for different rooms, of the first.
@@ -1042,6 +1082,8 @@ type ChannelDelivery struct {
 	Taxes []Tax `json:"taxes,omitempty"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
+	// Whether it was made with a test bank, or at a demo hotel.
+	Test *bool `json:"test,omitempty"`
 	// The hotel's time zone.
 	TimeZone string `json:"time_zone,omitempty"`
 	// The history.
@@ -1152,16 +1194,16 @@ const (
 	ChannelGuestFieldRequests ChannelGuestField = "requests"
 )
 
-// A property at the channel manager.
+// A hotel at the channel manager.
 type ChannelListing struct {
 	// Unless it is the hotel's currency, no price is sent.
 	Currency string `json:"currency,omitempty"`
 	// Its id there.
 	ExternalID string `json:"external_id"`
+	// Its room types.
+	ExternalRooms []ChannelListingRoom `json:"external_rooms"`
 	// Its name there.
 	Name string `json:"name"`
-	// Its room types.
-	Rooms []ChannelListingRoom `json:"rooms"`
 }
 
 // A rate of a room at the channel manager.
@@ -1184,19 +1226,19 @@ type ChannelListingRoom struct {
 	Rates []ChannelListingRate `json:"rates"`
 }
 
-// The room types and rate plans that a property at the channel manager sells.
+// The room types and rate plans that a listing at the channel manager sells.
 type ChannelMapping struct {
 	// One of the connection's `listings`.
 	ExternalID string `json:"external_id"`
 	// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
 	// first.
-	Rooms []ChannelRoomMapping `json:"rooms"`
+	RoomMappings []ChannelRoomMapping `json:"room_mappings"`
 }
 
 // The latest message about a portal's booking.
 type ChannelMessage struct {
 	// Its amounts as they were read.
-	Amounts ChannelAmounts `json:"amounts"`
+	BookingAmounts ChannelAmounts `json:"booking_amounts"`
 	// Whether the portal has cancelled it.
 	Cancelled bool `json:"cancelled"`
 	// The portal.
@@ -1230,11 +1272,8 @@ type ChannelMessageAction string
 
 const (
 	ChannelMessageActionDismiss      ChannelMessageAction = "dismiss"
-	ChannelMessageActionMapRoom      ChannelMessageAction = "map_room"
-	ChannelMessageActionSetRate      ChannelMessageAction = "set_rate"
 	ChannelMessageActionKeepDesk     ChannelMessageAction = "keep_desk"
 	ChannelMessageActionTakeChannel  ChannelMessageAction = "take_channel"
-	ChannelMessageActionAccept       ChannelMessageAction = "accept"
 	ChannelMessageActionSameBooking  ChannelMessageAction = "same_booking"
 	ChannelMessageActionOtherBooking ChannelMessageAction = "other_booking"
 )
@@ -1250,23 +1289,29 @@ type ChannelMessagePage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// The answer to a problem of a message.
+// A rate of exchange.
+type ChannelMessageRate struct {
+	// Any amount in the portal's currency, such as 100.00.
+	ChannelPrice Money `json:"channel_price"`
+	// Its value in the hotel's currency.
+	HotelPrice Money `json:"hotel_price"`
+}
+
+// A choice among the answers that a message offers.
 type ChannelMessageResolve struct {
 	// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
-	// by hand. `accept` answers its `doubts`; an unknown status then counts as confirmed.
+	// by hand.
 	Action ChannelMessageAction `json:"action"`
-	// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
-	Amounts *ChannelAmounts `json:"amounts,omitempty"`
-	// For `set_rate`: any amount in the portal's currency, such as 100.00.
-	ChannelPrice *Money `json:"channel_price,omitempty"`
-	// For `set_rate`: its value in the property's currency.
-	HotelPrice *Money `json:"hotel_price,omitempty"`
-	// For `same_booking` and `other_booking`: that of the problem.
+	// The import that `same_booking` or `other_booking` is about: a message can resemble several.
 	ReservationID string `json:"reservation_id,omitempty"`
-	// For `map_room`: that of the problem.
-	RoomCode string `json:"room_code,omitempty"`
-	// For `map_room`: the property's room type.
-	RoomTypeID string `json:"room_type_id,omitempty"`
+}
+
+// The room type of a portal's room.
+type ChannelMessageRoom struct {
+	// That of the problem.
+	RoomCode string `json:"room_code"`
+	// The hotel's room type.
+	RoomTypeID string `json:"room_type_id"`
 }
 
 // The progress of a message from a portal.
@@ -1289,7 +1334,7 @@ type ChannelPreview struct {
 	// The stored mapping, or else a suggestion.
 	Mapping ChannelMapping `json:"mapping"`
 	// The mapped rooms.
-	Rooms []ChannelPreviewRoom `json:"rooms"`
+	RoomPreviews []ChannelPreviewRoom `json:"room_previews"`
 }
 
 // What the channel manager's current and future bookings will become.
@@ -1298,7 +1343,7 @@ type ChannelPreviewBookings struct {
 	DoubtfulCount int32 `json:"doubtful_count"`
 	// Those that it has, for example from an import. They are updated.
 	KnownCount int32 `json:"known_count"`
-	// Those that the property does not have yet.
+	// Those that the hotel does not have yet.
 	NewCount int32 `json:"new_count"`
 	// The first 200 pairs of those.
 	Pairs []ChannelPreviewPair `json:"pairs"`
@@ -1399,7 +1444,8 @@ const (
 	ChannelProblemKindInvalid         ChannelProblemKind = "invalid"
 )
 
-// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan
+// with prices by occupancy is mapped to several.
 type ChannelRateMapping struct {
 	// The rate at the channel manager.
 	ExternalID string `json:"external_id"`
@@ -1431,9 +1477,9 @@ type ChannelReservation struct {
 	Commission *Money `json:"commission,omitempty"`
 	// The guest. No mail is sent.
 	Guest ChannelGuest `json:"guest"`
-	// The tourist tax within the totals. It replaces the property's own.
+	// The tourist tax within the totals. It replaces the hotel's own.
 	IncludedTouristTax *Money `json:"included_tourist_tax,omitempty"`
-	// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+	// The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as
 	// before if there are no `stays`.
 	Paid *Money `json:"paid,omitempty"`
 	// Whether the portal has collected the total, or the fee of a cancellation. Otherwise the hotel collects it.
@@ -1447,7 +1493,7 @@ type ChannelReservation struct {
 	// One for each room. A cancellation may have none.
 	Stays []ChannelStay `json:"stays"`
 	// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays
-	// it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+	// it to the authority, and the totals do not contain it. By default it is as in the hotel's own prices.
 	TouristTax ChannelTouristTax `json:"tourist_tax,omitempty"`
 	// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`.
 	// Never send its number.
@@ -1472,9 +1518,9 @@ type ChannelRoomMapping struct {
 type ChannelStatus string
 
 const (
+	ChannelStatusRequested ChannelStatus = "requested"
 	ChannelStatusConfirmed ChannelStatus = "confirmed"
 	ChannelStatusCancelled ChannelStatus = "cancelled"
-	ChannelStatusRequested ChannelStatus = "requested"
 	ChannelStatusNoShow    ChannelStatus = "no_show"
 )
 
@@ -1492,11 +1538,11 @@ type ChannelStay struct {
 	GuestName string `json:"guest_name,omitempty"`
 	// The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by
 	// default equally.
-	Nights []int64 `json:"nights,omitempty"`
+	NightAmounts []int64 `json:"night_amounts,omitempty"`
 	// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room
 	// type.
 	RatePlanID string `json:"rate_plan_id,omitempty"`
-	// The room type. If the property has none with this id, staff maps it.
+	// The room type. If the hotel has none with this id, staff maps it.
 	RoomTypeID string `json:"room_type_id"`
 	// The price of all nights, with all taxes other than those that are paid at the hotel.
 	Total Money `json:"total"`
@@ -1750,18 +1796,18 @@ type ClusterBalancingUpdate struct {
 
 // The result of a check
 type ClusterCheck struct {
+	// Number of groups that were checked
+	CheckedGroupCount int32 `json:"checked_group_count"`
 	// The group that is being checked
 	Checking string `json:"checking,omitempty"`
-	// Number of groups that were checked
-	Groups int32 `json:"groups"`
 	// Number of all groups
-	GroupsTotal int32 `json:"groups_total"`
+	GroupCount int32 `json:"group_count"`
 	// Present while the check is in progress: repeat the request with this `id`
 	NextID string `json:"next_id,omitempty"`
 	// Skipped checks, with the reason, one line each
 	NotChecked []string `json:"not_checked"`
 	// Number of replicas that were compared
-	Replicas int32 `json:"replicas"`
+	ReplicaCount int32 `json:"replica_count"`
 	// Number of rows that were read on a replica of each group
 	Rows int64 `json:"rows"`
 	// Duration of the check in seconds
@@ -1839,18 +1885,18 @@ type ClusterNode struct {
 	CallsPerSecond float64 `json:"calls_per_second"`
 	// Free disk space in bytes
 	DiskFreeBytes *int64 `json:"disk_free_bytes,omitempty"`
-	// Number of replicas
-	Groups int32 `json:"groups"`
 	// Labels for placement rules
 	Labels []string `json:"labels"`
 	// Number of groups that it leads
-	Leaders int32 `json:"leaders"`
+	LeaderCount int32 `json:"leader_count"`
 	// Address for other nodes
 	LinkAddress string `json:"link_address,omitempty"`
 	// Its name
 	Name string `json:"name"`
 	// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
 	Quorum string `json:"quorum"`
+	// Number of replicas
+	ReplicaCount int32 `json:"replica_count"`
 	// Restarts of its replicas after failures
 	Restarts int64 `json:"restarts"`
 	// Whether it can be stopped without any group losing its quorum
@@ -2064,7 +2110,7 @@ type ClusterVacuum struct {
 	Postponed []string `json:"postponed"`
 }
 
-// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 type Company struct {
 	// Whether it can get new reservations.
 	Active bool `json:"active"`
@@ -2084,13 +2130,13 @@ type Company struct {
 	DebtorNumber *int32 `json:"debtor_number,omitempty"`
 	// The address of its accounts department. Its invoices and credit notes are mailed to it.
 	Email string `json:"email,omitempty"`
-	// The property.
+	// The hotel.
 	HotelID string `json:"hotel_id"`
 	// `com_…`
 	ID string `json:"id"`
 	// The kind of its business.
 	Kind CompanyKind `json:"kind"`
-	// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+	// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
 	Language string `json:"language,omitempty"`
 	// The name on its invoices.
 	Name string `json:"name"`
@@ -2100,12 +2146,14 @@ type Company struct {
 	Pays CompanyPays `json:"pays"`
 	// Absent in places that have none.
 	Postcode string `json:"postcode,omitempty"`
-	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
 	PromoCode string `json:"promo_code,omitempty"`
 	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
 	PromoCodeBillsAccount bool `json:"promo_code_bills_account"`
 	// The private rate plans that it can book, besides the public ones.
 	RatePlanIds []string `json:"rate_plan_ids"`
+	// When its details were last changed.
+	UpdatedAt time.Time `json:"updated_at"`
 	// The VAT id with its country prefix, or another tax number.
 	VatID string `json:"vat_id,omitempty"`
 }
@@ -2130,9 +2178,9 @@ type CompanyAccount struct {
 
 // The part of a payment or a write-off that settles another entry.
 type CompanyAllocation struct {
-	// The part.
-	Amount Money `json:"amount"`
-	// The `number` of the other entry.
+	// The part, in minor units of the entry's currency.
+	Amount int64 `json:"amount"`
+	// The other entry.
 	EntryNumber int64 `json:"entry_number"`
 	// The invoice; absent if neither entry is one.
 	InvoiceID string `json:"invoice_id,omitempty"`
@@ -2154,7 +2202,7 @@ type CompanyCommission struct {
 	To string `json:"to"`
 }
 
-// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 type CompanyCreate struct {
 	// Whether it can get new reservations.
 	Active *bool `json:"active,omitempty"`
@@ -2176,7 +2224,7 @@ type CompanyCreate struct {
 	Email string `json:"email,omitempty"`
 	// The kind of its business.
 	Kind CompanyKind `json:"kind,omitempty"`
-	// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+	// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
 	Language string `json:"language,omitempty"`
 	// The name on its invoices.
 	Name string `json:"name"`
@@ -2186,7 +2234,7 @@ type CompanyCreate struct {
 	Pays CompanyPays `json:"pays,omitempty"`
 	// Absent in places that have none.
 	Postcode string `json:"postcode,omitempty"`
-	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
 	PromoCode string `json:"promo_code,omitempty"`
 	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
 	PromoCodeBillsAccount *bool `json:"promo_code_bills_account,omitempty"`
@@ -2200,30 +2248,32 @@ type CompanyCreate struct {
 type CompanyEntry struct {
 	// The entries that it settles, or that settle it.
 	Allocations []CompanyAllocation `json:"allocations"`
-	// Positive if it raises the company's debt.
-	Amount Balance `json:"amount"`
+	// In minor units; positive if it raises the company's debt.
+	Amount int64 `json:"amount"`
 	// The user or client that posted it.
 	By string `json:"by"`
-	// The `number` of the entry that has cancelled this one.
+	// The entry that has cancelled this one.
 	CancelledByEntryNumber *int64 `json:"cancelled_by_entry_number,omitempty"`
-	// The `number` of the entry that this one cancels.
+	// The entry that this one cancels.
 	CancelsEntryNumber *int64 `json:"cancels_entry_number,omitempty"`
+	// The currency code (ISO 4217), such as `EUR`.
+	Currency string `json:"currency"`
 	// The local date of its posting.
 	Date string `json:"date"`
 	// The date by which an invoice is to be paid.
 	DueOn string `json:"due_on,omitempty"`
+	// Counts the entries of the account, from 1.
+	EntryNumber int64 `json:"entry_number"`
 	// The invoice or the credit note.
 	InvoiceID string `json:"invoice_id,omitempty"`
 	// The number of that document.
 	InvoiceNumber string `json:"invoice_number,omitempty"`
 	// The kind of the entry.
 	Kind CompanyEntryKind `json:"kind"`
-	// How a payment was made.
-	Method string `json:"method,omitempty"`
-	// Counts the entries of the account, from 1.
-	Number int64 `json:"number"`
 	// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
 	Open Balance `json:"open"`
+	// How a payment was made.
+	PaymentMethod string `json:"payment_method,omitempty"`
 	// Why it was written off or reversed.
 	Reason string `json:"reason,omitempty"`
 	// The text of a transfer.
@@ -2257,6 +2307,12 @@ const (
 type CompanyEntryReverse struct {
 	// An erasure keeps it, so it must not name a guest.
 	Reason string `json:"reason"`
+}
+
+// The object after the event.
+type CompanyEventData struct {
+	// A company, without its details.
+	Object EventCompany `json:"object"`
 }
 
 // The charges to invoice.
@@ -2295,34 +2351,38 @@ type CompanyPaymentAllocate struct {
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 }
 
-// Money that a company has paid, or that it has got back.
+// Money that a company has paid.
 type CompanyPaymentCreate struct {
-	// In the currency of the property.
-	Amount Money `json:"amount"`
+	// In minor units of the hotel's currency.
+	Amount int64 `json:"amount"`
 	// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
 	// first.
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
-	// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-	Method string `json:"method,omitempty"`
-	// Records a refund instead: the property has paid this much of the company's credit back to it.
-	PayOut *bool `json:"pay_out,omitempty"`
+	// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+	PaymentMethod string `json:"payment_method,omitempty"`
 	// The text of the transfer.
 	Reference string `json:"reference,omitempty"`
 	// The day on which the money moved, today at the latest. The entry is posted today all the same.
 	ValueDate string `json:"value_date,omitempty"`
 }
 
-// A portal's payout, a payment net of commission, or commission that the property has paid.
+// The object after the event.
+type CompanyPaymentEventData struct {
+	// A company's payment, refund or write-off, or the reversal of one.
+	Object EventCompanyPayment `json:"object"`
+}
+
+// A portal's payout, a payment net of commission, or commission that the hotel has paid.
 type CompanyPayoutCreate struct {
-	// In the currency of the property.
-	Amount Money `json:"amount"`
-	// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-	Method string `json:"method,omitempty"`
-	// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+	// In minor units of the hotel's currency.
+	Amount int64 `json:"amount"`
+	// The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
 	PayOut *bool `json:"pay_out,omitempty"`
+	// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+	PaymentMethod string `json:"payment_method,omitempty"`
 	// The text of the transfer.
 	Reference string `json:"reference,omitempty"`
-	// The day on which the money moved, today at the latest.
+	// The day on which the money moved, today at the latest. The entry is posted today all the same.
 	ValueDate string `json:"value_date,omitempty"`
 }
 
@@ -2346,11 +2406,23 @@ type CompanyReceivables struct {
 	Name string `json:"name"`
 }
 
-// The amounts between the property and a portal or an agent for one reservation.
+// Credit that the hotel has paid back to a company.
+type CompanyRefundCreate struct {
+	// In minor units of the hotel's currency.
+	Amount int64 `json:"amount"`
+	// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+	PaymentMethod string `json:"payment_method,omitempty"`
+	// The text of the transfer.
+	Reference string `json:"reference,omitempty"`
+	// The day on which the money moved, today at the latest. The entry is posted today all the same.
+	ValueDate string `json:"value_date,omitempty"`
+}
+
+// The amounts between the hotel and a portal or an agent for one reservation.
 type CompanyReservationItem struct {
 	// The amount that the portal collects. It is negative if that has fallen since a settlement.
 	Collected Balance `json:"collected"`
-	// The commission that the property owes.
+	// The commission that the hotel owes.
 	Commission Balance `json:"commission"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
@@ -2400,7 +2472,7 @@ type CompanyUpdate struct {
 	Email *Nullable[string] `json:"email,omitempty"`
 	// The kind of its business.
 	Kind *CompanyKind `json:"kind,omitempty"`
-	// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+	// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
 	Language *Nullable[string] `json:"language,omitempty"`
 	// The name on its invoices.
 	Name *string `json:"name,omitempty"`
@@ -2410,7 +2482,7 @@ type CompanyUpdate struct {
 	Pays *CompanyPays `json:"pays,omitempty"`
 	// Absent in places that have none.
 	Postcode *Nullable[string] `json:"postcode,omitempty"`
-	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
 	PromoCode *Nullable[string] `json:"promo_code,omitempty"`
 	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
 	PromoCodeBillsAccount *bool `json:"promo_code_bills_account,omitempty"`
@@ -2420,16 +2492,24 @@ type CompanyUpdate struct {
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
 }
 
-// An amount that the property gives up.
+// An amount that the hotel gives up.
 type CompanyWriteOffCreate struct {
-	// At most its open amount, in the currency of the property.
-	Amount Money `json:"amount"`
-	// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+	// At most its open amount, in minor units of the hotel's currency.
+	Amount int64 `json:"amount"`
+	// One of the account's `open_items`: an invoice, or a payment with credit.
 	EntryNumber int64 `json:"entry_number"`
 	// The expense. Credit can only be written off as `rounding`.
 	Kind WriteOffKind `json:"kind"`
 	// An erasure keeps it, so it must not name a guest.
 	Reason string `json:"reason,omitempty"`
+}
+
+// An article that guests have taken.
+type ConsumedArticle struct {
+	// The article.
+	ExtraID string `json:"extra_id"`
+	// How many of it.
+	Quantity *int32 `json:"quantity,omitempty"`
 }
 
 // The name of a guest, and the ways to reach them.
@@ -2452,41 +2532,21 @@ type ContactDetails struct {
 	Postcode string `json:"postcode,omitempty"`
 }
 
+// The reason for a correction.
+type CorrectionReason struct {
+	// Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason,omitempty"`
+}
+
 // Credit that moves to another reservation.
 type CreditMove struct {
-	// In the payment's currency. By default the payer's credit, as far as the payment reaches.
-	Amount *Money `json:"amount,omitempty"`
-	// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+	// In minor units of the payment's currency. By default the payer's credit, as far as the payment reaches.
+	Amount *int64 `json:"amount,omitempty"`
+	// The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
 	ReservationID string `json:"reservation_id"`
 }
 
-// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
-type CreditNote struct {
-	// The amount of the refund.
-	Amount Money `json:"amount"`
-	// When it was issued.
-	IssuedAt time.Time `json:"issued_at"`
-	// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
-	// `CN-20270601093000-000001`.
-	Number string `json:"number"`
-	// The refund that it documents.
-	RefundID string `json:"refund_id"`
-	// The refund receipt that this one reverses, because the bank returned the money of the refund.
-	Reverses string `json:"reverses,omitempty"`
-}
-
-// One page of a list.
-type CreditNotePage struct {
-	// The items of this page.
-	Items []CreditNote `json:"items"`
-	// The cursor of the next page; null after the last page.
-	NextCursor *string `json:"next_cursor"`
-	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-	// again later, from the first page.
-	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// The order of day, month and year.
+// The meaning of `01/02/2027`.
 type DateOrder string
 
 const (
@@ -2494,13 +2554,19 @@ const (
 	DateOrderMdy DateOrder = "mdy"
 )
 
-// The sign before the decimals of an amount.
+// The sign before the decimals, which decides the meaning of `1,200`.
 type DecimalMark string
 
 const (
 	DecimalMarkPoint DecimalMark = "point"
 	DecimalMarkComma DecimalMark = "comma"
 )
+
+// Another due date of a deposit.
+type DepositExtend struct {
+	// The last day to pay it, from today to the check-in date.
+	DepositDueOn string `json:"deposit_due_on"`
+}
 
 // The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
 // and `amount_per_person`.
@@ -2511,15 +2577,15 @@ type Derivation struct {
 	AmountPerPerson *int64 `json:"amount_per_person,omitempty"`
 	// `-10` for 10 % less.
 	Percent *float64 `json:"percent,omitempty"`
-	// The reference or the name of a rate plan of the same room type. It may be off sale.
-	RatePlan string `json:"rate_plan"`
+	// The name of a rate plan of the same room type, or its reference. It may be off sale.
+	RatePlanName string `json:"rate_plan_name"`
 }
 
 // A guest for whom staff books.
 type DeskGuest struct {
 	// The country of residence (ISO 3166-1 alpha-2), for statistics.
 	Country string `json:"country,omitempty"`
-	// The email address; without one, no mails are sent.
+	// The email address, which receives the confirmation. Without one, no mails are sent.
 	Email string `json:"email,omitempty"`
 	// The language of mails and documents, a tag of BCP 47 such as `ja`. English without one.
 	Language string `json:"language,omitempty"`
@@ -2529,31 +2595,21 @@ type DeskGuest struct {
 	Phone string `json:"phone,omitempty"`
 }
 
-// How a guest for whom staff books pays.
-type DeskPaymentPlace string
-
-const (
-	DeskPaymentPlaceCard    DeskPaymentPlace = "card"
-	DeskPaymentPlaceAtHotel DeskPaymentPlace = "at_hotel"
-	DeskPaymentPlaceLink    DeskPaymentPlace = "link"
-	DeskPaymentPlaceDeposit DeskPaymentPlace = "deposit"
-)
-
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
 	// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs
 	// `refunds:write`.
 	AgreedPrice *Money `json:"agreed_price,omitempty"`
-	// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+	// The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
 	CancellationPolicy string `json:"cancellation_policy,omitempty"`
 	// The company that it is for; by default that of the offer. If the company pays the room, the reservation is
 	// confirmed without a payment or a deposit.
 	CompanyID string `json:"company_id,omitempty"`
-	// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
+	// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment_mode` is
 	// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
 	// reports count no night.
 	DayUse *bool `json:"day_use,omitempty"`
-	// The last day to pay the deposit, from today to the check-in date. By default after the property's
+	// The last day to pay the deposit, from today to the check-in date. By default after the hotel's
 	// `transfer_days`.
 	DepositDueOn string `json:"deposit_due_on,omitempty"`
 	// The enquiry that it answers, usually with `option_until`. The enquiry is deleted; 404 if it is gone already.
@@ -2569,20 +2625,20 @@ type DeskReservationCreate struct {
 	// shortly afterwards the payments, which ends the finding. List its offers with `include_sold_out`. If it costs
 	// less than was paid, the payment stays a finding.
 	LostReservationID string `json:"lost_reservation_id,omitempty"`
-	// The sealed offer. Required without `stays`.
+	// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
 	Offer string `json:"offer,omitempty"`
 	// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
-	// is mailed an offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+	// is mailed an offer, and accepts it as `payment_mode` says. A reservation for 0 is confirmed all the same.
 	OptionUntil string `json:"option_until,omitempty"`
 	// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
 	OverrideReason string `json:"override_reason,omitempty"`
 	// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the
-	// amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. `link`:
-	// the same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival.
-	// `card`: held until it is paid.
-	Payment DeskPaymentPlace `json:"payment,omitempty"`
-	// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
-	PaymentTerms string `json:"payment_terms,omitempty"`
+	// amount that the terms ask for in advance is due by a date, by transfer if the hotel has an IBAN. `link`: the
+	// same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival. `card`:
+	// held until it is paid.
+	PaymentMode PaymentMode `json:"payment_mode,omitempty"`
+	// The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+	PaymentTermsName string `json:"payment_terms_name,omitempty"`
 	// The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory
 	// charges and no deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a
 	// block. It can overbook the hotel: list its offers with `include_sold_out`.
@@ -2594,7 +2650,7 @@ type DeskReservationCreate struct {
 	// The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is
 	// booked: 409 `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
 	RoomID string `json:"room_id,omitempty"`
-	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
 }
 
@@ -2606,7 +2662,7 @@ type Destination struct {
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked there. Omitted for a hotel.
 	HotelCount *int32 `json:"hotel_count,omitempty"`
-	// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+	// The id. Pass that of a city or a region as `city` to `GET /v1/search/hotels`.
 	ID string `json:"id"`
 	// The kind of a destination.
 	Kind DestinationKind `json:"kind"`
@@ -2640,12 +2696,14 @@ type DestinationPage struct {
 
 // A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
 type Dispute struct {
-	// The disputed amount.
-	Amount Money `json:"amount"`
+	// The disputed amount, in minor units.
+	Amount int64 `json:"amount"`
 	// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
 	BankReference string `json:"bank_reference"`
 	// When it was opened.
 	CreatedAt time.Time `json:"created_at"`
+	// The currency code (ISO 4217), such as `EUR`.
+	Currency string `json:"currency"`
 	// Whether the bank has taken the amount from the hotel's balance.
 	FundsWithdrawn bool `json:"funds_withdrawn"`
 	// Whether the cardholder's bank only asks for information. An inquiry moves no money, and can become a
@@ -2665,7 +2723,8 @@ type DisputeDecision struct {
 	Outcome DisputeOutcome `json:"outcome"`
 }
 
-// How the bank has decided a dispute.
+// How the bank has decided a dispute: if it is `won`, the hotel keeps the money; if it is `lost`, the cardholder
+// does.
 type DisputeOutcome string
 
 const (
@@ -2693,9 +2752,9 @@ type DocumentCreate struct {
 }
 
 // A new email address.
-type EmailUpdate struct {
+type EmailChange struct {
 	// The new email address
-	New string `json:"new"`
+	Email string `json:"email"`
 	// The current password
 	Password string `json:"password"`
 }
@@ -2722,7 +2781,7 @@ type Enquiry struct {
 	Email string `json:"email"`
 	// When it is deleted without an answer: after 14 days, or at the end of its day of arrival.
 	ExpiresAt time.Time `json:"expires_at"`
-	// The property.
+	// The hotel.
 	HotelID string `json:"hotel_id"`
 	// `enq_…`
 	ID string `json:"id"`
@@ -2783,23 +2842,349 @@ type EnquiryPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// An event.
+// An event. More types will be added: ignore any that you do not recognise.
 type Event struct {
 	// When it happened.
 	CreatedAt time.Time `json:"created_at"`
-	// The object.
-	Data EventData `json:"data"`
-	// `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
+	// An event may be delivered more than once, always with the same id. Ids grow with time.
 	ID string `json:"id"`
-	// The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not
-	// recognise.
+	// Whether it is about a test, such as a booking that was made with a test bank.
+	Test bool `json:"test"`
+	// The type of the event.
 	Type string `json:"type"`
+	// What the event is about. Its type follows from Type, such as *ReservationEventData. It is *UnknownEventData for a type
+	// that this version of the package does not know.
+	Data any `json:"data"`
 }
 
-// The data of an event.
-type EventData struct {
-	// The object after the event.
-	Object EventObject `json:"object"`
+// The known types of events.
+const (
+	AvailabilityUpdatedEvent   = "availability.updated"
+	BlockCreatedEvent          = "block.created"
+	BlockReleasedEvent         = "block.released"
+	BlockUpdatedEvent          = "block.updated"
+	BusinessDayClosedEvent     = "business_day.closed"
+	CompanyCreatedEvent        = "company.created"
+	CompanyUpdatedEvent        = "company.updated"
+	CompanyPaymentCreatedEvent = "company_payment.created"
+	CompanyPaymentUpdatedEvent = "company_payment.updated"
+	FeedGapEvent               = "feed.gap"
+	FolioLinesPostedEvent      = "folio.lines_posted"
+	GuestCreatedEvent          = "guest.created"
+	GuestDeletedEvent          = "guest.deleted"
+	GuestMergedEvent           = "guest.merged"
+	GuestUpdatedEvent          = "guest.updated"
+	HotelCreatedEvent          = "hotel.created"
+	HotelUpdatedEvent          = "hotel.updated"
+	InvoiceCreatedEvent        = "invoice.created"
+	InvoiceUpdatedEvent        = "invoice.updated"
+	PaymentCreatedEvent        = "payment.created"
+	PaymentDisputeLostEvent    = "payment.dispute_lost"
+	PaymentDisputeUpdatedEvent = "payment.dispute_updated"
+	PaymentDisputeWonEvent     = "payment.dispute_won"
+	PaymentDisputedEvent       = "payment.disputed"
+	PaymentFailedEvent         = "payment.failed"
+	PaymentRequiresActionEvent = "payment.requires_action"
+	PaymentSucceededEvent      = "payment.succeeded"
+	PaymentUpdatedEvent        = "payment.updated"
+	RatesUpdatedEvent          = "rates.updated"
+	RefundCreatedEvent         = "refund.created"
+	RefundFailedEvent          = "refund.failed"
+	RefundSucceededEvent       = "refund.succeeded"
+	ReservationCancelledEvent  = "reservation.cancelled"
+	ReservationCheckedInEvent  = "reservation.checked_in"
+	ReservationCheckedOutEvent = "reservation.checked_out"
+	ReservationConfirmedEvent  = "reservation.confirmed"
+	ReservationCreatedEvent    = "reservation.created"
+	ReservationExpiredEvent    = "reservation.expired"
+	ReservationNoShowEvent     = "reservation.no_show"
+	ReservationUpdatedEvent    = "reservation.updated"
+	RoomCreatedEvent           = "room.created"
+	RoomDeletedEvent           = "room.deleted"
+	RoomUpdatedEvent           = "room.updated"
+	SaleCreatedEvent           = "sale.created"
+	SaleReversedEvent          = "sale.reversed"
+	StayCancelledEvent         = "stay.cancelled"
+	StayCheckedInEvent         = "stay.checked_in"
+	StayCheckedOutEvent        = "stay.checked_out"
+	StayNoShowEvent            = "stay.no_show"
+	StayUpdatedEvent           = "stay.updated"
+	UserCreatedEvent           = "user.created"
+	UserDeletedEvent           = "user.deleted"
+	UserUpdatedEvent           = "user.updated"
+	WebhookEndpointTestEvent   = "webhook_endpoint.test"
+)
+
+func newEventData(eventType string) any {
+	switch eventType {
+	case AvailabilityUpdatedEvent:
+		return new(AvailabilityEventData)
+	case BlockCreatedEvent:
+		return new(BlockEventData)
+	case BlockReleasedEvent:
+		return new(BlockEventData)
+	case BlockUpdatedEvent:
+		return new(BlockEventData)
+	case BusinessDayClosedEvent:
+		return new(BusinessDayEventData)
+	case CompanyCreatedEvent:
+		return new(CompanyEventData)
+	case CompanyUpdatedEvent:
+		return new(CompanyEventData)
+	case CompanyPaymentCreatedEvent:
+		return new(CompanyPaymentEventData)
+	case CompanyPaymentUpdatedEvent:
+		return new(CompanyPaymentEventData)
+	case FeedGapEvent:
+		return new(FeedEventData)
+	case FolioLinesPostedEvent:
+		return new(FolioEventData)
+	case GuestCreatedEvent:
+		return new(GuestEventData)
+	case GuestDeletedEvent:
+		return new(GuestEventData)
+	case GuestMergedEvent:
+		return new(GuestEventData)
+	case GuestUpdatedEvent:
+		return new(GuestEventData)
+	case HotelCreatedEvent:
+		return new(HotelEventData)
+	case HotelUpdatedEvent:
+		return new(HotelEventData)
+	case InvoiceCreatedEvent:
+		return new(InvoiceEventData)
+	case InvoiceUpdatedEvent:
+		return new(InvoiceEventData)
+	case PaymentCreatedEvent:
+		return new(PaymentEventData)
+	case PaymentDisputeLostEvent:
+		return new(PaymentEventData)
+	case PaymentDisputeUpdatedEvent:
+		return new(PaymentEventData)
+	case PaymentDisputeWonEvent:
+		return new(PaymentEventData)
+	case PaymentDisputedEvent:
+		return new(PaymentEventData)
+	case PaymentFailedEvent:
+		return new(PaymentEventData)
+	case PaymentRequiresActionEvent:
+		return new(PaymentEventData)
+	case PaymentSucceededEvent:
+		return new(PaymentEventData)
+	case PaymentUpdatedEvent:
+		return new(PaymentEventData)
+	case RatesUpdatedEvent:
+		return new(RatesEventData)
+	case RefundCreatedEvent:
+		return new(RefundEventData)
+	case RefundFailedEvent:
+		return new(RefundEventData)
+	case RefundSucceededEvent:
+		return new(RefundEventData)
+	case ReservationCancelledEvent:
+		return new(ReservationEventData)
+	case ReservationCheckedInEvent:
+		return new(ReservationEventData)
+	case ReservationCheckedOutEvent:
+		return new(ReservationEventData)
+	case ReservationConfirmedEvent:
+		return new(ReservationEventData)
+	case ReservationCreatedEvent:
+		return new(ReservationEventData)
+	case ReservationExpiredEvent:
+		return new(ReservationEventData)
+	case ReservationNoShowEvent:
+		return new(ReservationEventData)
+	case ReservationUpdatedEvent:
+		return new(ReservationEventData)
+	case RoomCreatedEvent:
+		return new(RoomEventData)
+	case RoomDeletedEvent:
+		return new(RoomEventData)
+	case RoomUpdatedEvent:
+		return new(RoomEventData)
+	case SaleCreatedEvent:
+		return new(SaleEventData)
+	case SaleReversedEvent:
+		return new(SaleEventData)
+	case StayCancelledEvent:
+		return new(StayEventData)
+	case StayCheckedInEvent:
+		return new(StayEventData)
+	case StayCheckedOutEvent:
+		return new(StayEventData)
+	case StayNoShowEvent:
+		return new(StayEventData)
+	case StayUpdatedEvent:
+		return new(StayEventData)
+	case UserCreatedEvent:
+		return new(UserEventData)
+	case UserDeletedEvent:
+		return new(UserEventData)
+	case UserUpdatedEvent:
+		return new(UserEventData)
+	case WebhookEndpointTestEvent:
+		return new(WebhookEndpointEventData)
+	}
+	return new(UnknownEventData)
+}
+
+// The rooms of a type that can be sold.
+type EventAvailability struct {
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// Consecutive nights that include those which have changed.
+	Nights []EventAvailabilityNight `json:"nights"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// The rooms that can be sold on a night.
+type EventAvailabilityNight struct {
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The number of rooms; 0 while the night is not sold.
+	RoomsLeft int32 `json:"rooms_left"`
+}
+
+// A block, without its name, its code and its rooms.
+type EventBlock struct {
+	// The first check-in date.
+	CheckIn string `json:"check_in"`
+	// The last check-out date.
+	CheckOut string `json:"check_out"`
+	// The last day on which it keeps its rooms.
+	CutOff string `json:"cut_off"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The status.
+	Status string `json:"status"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// A closed day of the books.
+type EventBusinessDay struct {
+	// Its date.
+	Date string `json:"date"`
+	// The number of its entries in the journal.
+	EntryCount int64 `json:"entry_count"`
+	// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+	Hash string `json:"hash"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// A company, without its details.
+type EventCompany struct {
+	// Whether it can get new reservations.
+	Active bool `json:"active"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// A company's payment, refund or write-off, or the reversal of one.
+type EventCompanyPayment struct {
+	// In minor units, and positive.
+	Amount int64 `json:"amount"`
+	// The company.
+	CompanyID string `json:"company_id"`
+	// The part that settles no invoice.
+	Credit Money `json:"credit"`
+	// The currency of `amount`.
+	Currency string `json:"currency"`
+	// Its number in the company's account.
+	EntryNumber int64 `json:"entry_number"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The invoices that it settles.
+	InvoiceIds []string `json:"invoice_ids"`
+	// The kind of entry.
+	Kind string `json:"kind"`
+	// The kind of object.
+	Object string `json:"object"`
+	// How it was paid; absent if no money has moved.
+	PaymentMethod string `json:"payment_method,omitempty"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+}
+
+// Consecutive nights of a stay in one room.
+type EventDoor struct {
+	// From when it should no longer open.
+	ClosesAt time.Time `json:"closes_at"`
+	// The first night.
+	From string `json:"from"`
+	// From when the door should open for the stay.
+	OpensAt time.Time `json:"opens_at"`
+	// The room.
+	RoomID string `json:"room_id"`
+	// The number on the door.
+	RoomNumber string `json:"room_number"`
+	// The last night, included.
+	To string `json:"to"`
+}
+
+// A gap in the feed.
+type EventFeed struct {
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// Events between this time and this event may be missing. If it is absent, any earlier event may be.
+	MissingSince *time.Time `json:"missing_since,omitempty"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// The folio of a reservation, with its new lines.
+type EventFolio struct {
+	// The sum of all lines that no company pays.
+	Balance Balance `json:"balance"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The new lines, in the currency of `balance`.
+	Lines []EventFolioLine `json:"lines"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
 }
 
 // A line of a folio, without its description.
@@ -2810,160 +3195,90 @@ type EventFolioLine struct {
 	Date string `json:"date"`
 	// As on the folio, such as `room_night` or `payment`.
 	Kind string `json:"kind"`
-	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
-	// line.
-	MovedFrom *int32 `json:"moved_from,omitempty"`
+	// Counts the lines of the folio, from 1.
+	LineNumber int32 `json:"line_number"`
+	// Of the reversal and the copy by which a charge has moved to another payer: the charge's first line.
+	MovedFromLineNumber *int32 `json:"moved_from_line_number,omitempty"`
 	// `amount` without its taxes.
 	NetAmount int64 `json:"net_amount"`
-	// Counts the lines of the folio, from 1.
-	Number int32 `json:"number"`
 	// Who pays the charge, or for whom the payment or refund is.
 	Payer Payer `json:"payer"`
 	// The payment, of a payment or a refund.
 	PaymentID string `json:"payment_id,omitempty"`
-	// The number of the line that this one reverses.
-	Reverses *int32 `json:"reverses,omitempty"`
+	// The line that this one reverses.
+	ReversesLineNumber *int32 `json:"reverses_line_number,omitempty"`
 	// The stay that it is for; absent if it is for the whole booking.
 	StayID string `json:"stay_id,omitempty"`
 }
 
-// A night of `availability` or `rates`.
-type EventNight struct {
-	// No arrival on this day. Only of `rates`.
-	ClosedToArrival *bool `json:"closed_to_arrival,omitempty"`
-	// No departure on this day. Only of `rates`.
-	ClosedToDeparture *bool `json:"closed_to_departure,omitempty"`
-	// The date on which the night begins.
-	Date string `json:"date"`
-	// The minimum stay of guests who arrive on this day, in nights. Only of `rates`.
-	MinStay *int32 `json:"min_stay,omitempty"`
-	// The prices of a room by rate plan. Only of `rates`.
-	Prices []EventPrice `json:"prices,omitempty"`
-	// The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
-	RatePlanRestrictions []RatePlanRestriction `json:"rate_plan_restrictions,omitempty"`
-	// The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
-	RoomsLeft *int32 `json:"rooms_left,omitempty"`
-}
-
-// The object of an event. Its members are those of the resource in the API, as far as the event has them: it
-// contains no personal data of guests. Which members are present depends on `object`.
-type EventObject struct {
-	// Whether a hotel can be booked, or a company can get new reservations.
-	Active *bool `json:"active,omitempty"`
-	// The amount of a payment, a refund or a sale.
-	Amount *Money `json:"amount,omitempty"`
-	// The balance of a reservation or a folio.
-	Balance *Balance `json:"balance,omitempty"`
-	// The bank's id of a payment by card.
-	BankReference string `json:"bank_reference,omitempty"`
-	// Of a credit note: the invoice that it cancels.
-	CancelsID string `json:"cancels_id,omitempty"`
-	// The check-in date of a reservation or a stay, or the first of a block.
-	CheckIn string `json:"check_in,omitempty"`
-	// The check-out date of a reservation or a stay, or the last of a block.
-	CheckOut string `json:"check_out,omitempty"`
-	// The company of an invoice or of a `company_payment`.
-	CompanyID string `json:"company_id,omitempty"`
-	// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
-	Condition string `json:"condition,omitempty"`
-	// When the resource was created.
-	CreatedAt *time.Time `json:"created_at,omitempty"`
-	// The part of a `company_payment` that settles no invoice.
-	Credit *Money `json:"credit,omitempty"`
-	// Of an invoice: the credit note that has cancelled it.
-	CreditNoteID string `json:"credit_note_id,omitempty"`
-	// The currency of the prices of `rates`.
-	Currency string `json:"currency,omitempty"`
-	// The last day on which a block keeps its rooms.
-	CutOff string `json:"cut_off,omitempty"`
-	// The date of a `business_day`.
-	Date string `json:"date,omitempty"`
-	// The date by which an invoice is to be paid.
-	DueOn string `json:"due_on,omitempty"`
-	// The number of its entries in the journal.
-	EntryCount *int64 `json:"entry_count,omitempty"`
-	// The number of a `company_payment` in the company's account.
-	EntryNumber *int64 `json:"entry_number,omitempty"`
-	// Why a payment failed: the `code` of its `failure`.
-	FailureCode string `json:"failure_code,omitempty"`
-	// The numbers of an invoice's charges on the folio.
-	FolioLines []int32 `json:"folio_lines,omitempty"`
-	// The number of guests of a reservation.
-	Guests *int32 `json:"guests,omitempty"`
-	// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
-	Hash string `json:"hash,omitempty"`
-	// When the hold of a reservation ends; only while held.
-	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
+// The record of a guest, without its details.
+type EventGuest struct {
 	// The hotel.
-	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates`
-	// and `feed`.
-	ID string `json:"id,omitempty"`
-	// The invoice that a payment was recorded for.
-	InvoiceID string `json:"invoice_id,omitempty"`
-	// The invoices that a `company_payment` settles.
-	InvoiceIds []string `json:"invoice_ids,omitempty"`
-	// The date of an invoice.
-	IssuedOn string `json:"issued_on,omitempty"`
-	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
-	// `refund_reversal`, `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
-	Kind string `json:"kind,omitempty"`
-	// The new lines of a folio, in the currency of its `balance`.
-	Lines []EventFolioLine `json:"lines,omitempty"`
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
 	// Of a guest who was a duplicate: the guest who stays.
 	MergedIntoID string `json:"merged_into_id,omitempty"`
-	// How a payment is made.
-	Method string `json:"method,omitempty"`
-	// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
-	MissingSince *time.Time `json:"missing_since,omitempty"`
-	// The nights of `availability` and `rates`.
-	Nights []EventNight `json:"nights,omitempty"`
-	// The number of an invoice or a room.
-	Number string `json:"number,omitempty"`
-	// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `sale`, `business_day`,
-	// `webhook_endpoint` or `feed`.
+	// The kind of object.
 	Object string `json:"object"`
-	// The part of an invoice that is still to be paid.
-	Open *Money `json:"open,omitempty"`
-	// The periods in which a room is out of order.
-	Outages []EventOutage `json:"outages,omitempty"`
-	// The amount paid for a reservation, or for an invoice when it was issued.
-	Paid *Money `json:"paid,omitempty"`
-	// The payment of a refund; of a reservation the open payment, or the one that succeeded.
-	PaymentID string `json:"payment_id,omitempty"`
-	// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
-	PaymentRequested *Money `json:"payment_requested,omitempty"`
-	// The rate plan of a reservation.
-	RatePlanID string `json:"rate_plan_id,omitempty"`
-	// The owner's reference of a hotel, or the booker's of a reservation.
-	Reference string `json:"reference,omitempty"`
-	// The refunded amount of a payment; absent if nothing was refunded.
-	Refunded *Money `json:"refunded,omitempty"`
-	// The reservation of a stay, folio, invoice, payment or refund.
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// A hotel, without its details.
+type EventHotel struct {
+	// Whether it can be booked.
+	Active bool `json:"active"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The owner's reference.
+	Reference string `json:"reference"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// An invoice or a credit note, without its buyer and its lines.
+type EventInvoice struct {
+	// Of a credit note: the invoice that it cancels.
+	CancelsID string `json:"cancels_id,omitempty"`
+	// The company whose account it is for.
+	CompanyID string `json:"company_id,omitempty"`
+	// Of an invoice: the credit note that has cancelled it.
+	CreditNoteID string `json:"credit_note_id,omitempty"`
+	// The date by which it is to be paid.
+	DueOn string `json:"due_on"`
+	// The numbers of its charges on the folio.
+	FolioLineNumbers []int32 `json:"folio_line_numbers"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// Its date.
+	IssuedOn string `json:"issued_on"`
+	// An invoice, or the credit note that cancels one.
+	Kind string `json:"kind"`
+	// Its number.
+	Number string `json:"number"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The part that is still to be paid.
+	Open Money `json:"open"`
+	// The part that was paid when it was issued.
+	Paid Money `json:"paid"`
+	// The reservation, unless it is for a company's account.
 	ReservationID string `json:"reservation_id,omitempty"`
-	// Of a stay: the numbered room that its guests are in, or have just left.
-	RoomID string `json:"room_id,omitempty"`
-	// The number of that room.
-	RoomNumber string `json:"room_number,omitempty"`
-	// The room type.
-	RoomTypeID string `json:"room_type_id,omitempty"`
-	// The type of each room of a reservation; absent if all are of `room_type_id`.
-	RoomTypeIds []string `json:"room_type_ids,omitempty"`
-	// The number of rooms of a reservation.
-	Rooms *int32 `json:"rooms,omitempty"`
-	// The number of a `sale`.
-	SaleNumber *int32 `json:"sale_number,omitempty"`
-	// The status of a reservation, stay, block, payment or refund.
-	Status string `json:"status,omitempty"`
-	// The rooms of a reservation.
-	Stays []EventStay `json:"stays,omitempty"`
-	// The total price of a reservation, or the total of an invoice.
-	Total *Money `json:"total,omitempty"`
-	// When a reservation, an invoice or a room was last changed.
-	UpdatedAt *time.Time `json:"updated_at,omitempty"`
-	// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
-	Version *int64 `json:"version,omitempty"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// An amount of money.
+	Total Money `json:"total"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
 }
 
 // A period in which a room is out of order, without its reason.
@@ -2984,6 +3299,40 @@ type EventPage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
+// A payment.
+type EventPayment struct {
+	// In minor units; absent until it is known.
+	Amount *int64 `json:"amount,omitempty"`
+	// The bank's id of a payment by card.
+	BankReference string `json:"bank_reference,omitempty"`
+	// When it was created.
+	CreatedAt time.Time `json:"created_at"`
+	// The currency of `amount`.
+	Currency string `json:"currency,omitempty"`
+	// Why it failed: the `code` of its `failure`.
+	FailureCode string `json:"failure_code,omitempty"`
+	// The hotel; absent until the amount is known.
+	HotelID string `json:"hotel_id,omitempty"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The invoice that it was recorded for.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// The kind of object.
+	Object string `json:"object"`
+	// How it is made.
+	PaymentMethod string `json:"payment_method"`
+	// The refunded amount; absent if nothing was refunded.
+	Refunded *Money `json:"refunded,omitempty"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The status.
+	Status string `json:"status"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
 // The price of a room for a night.
 type EventPrice struct {
 	// The price in minor units, with included taxes only.
@@ -2992,16 +3341,232 @@ type EventPrice struct {
 	RatePlanID string `json:"rate_plan_id"`
 }
 
-// One room of a reservation, without its guests.
+// The prices and restrictions of a room type.
+type EventRates struct {
+	// The currency of the prices.
+	Currency string `json:"currency"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// Consecutive nights that include those which have changed.
+	Nights []EventRatesNight `json:"nights"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// The prices and restrictions of a night.
+type EventRatesNight struct {
+	// No arrival on this day.
+	ClosedToArrival bool `json:"closed_to_arrival"`
+	// No departure on this day.
+	ClosedToDeparture bool `json:"closed_to_departure"`
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The minimum stay of guests who arrive on this day, in nights.
+	MinStay int32 `json:"min_stay"`
+	// The prices of a room by rate plan.
+	Prices []EventPrice `json:"prices"`
+	// The further restrictions of single rate plans; absent if there are none.
+	RatePlanRestrictions []RatePlanRestriction `json:"rate_plan_restrictions,omitempty"`
+}
+
+// A refund.
+type EventRefund struct {
+	// In minor units.
+	Amount int64 `json:"amount"`
+	// When it was created.
+	CreatedAt time.Time `json:"created_at"`
+	// The currency of `amount`.
+	Currency string `json:"currency"`
+	// The hotel.
+	HotelID string `json:"hotel_id,omitempty"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The payment.
+	PaymentID string `json:"payment_id"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The status.
+	Status string `json:"status"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// A reservation, without its guests.
+type EventReservation struct {
+	// The balance of its folio.
+	Balance Balance `json:"balance"`
+	// The date of its first night.
+	CheckIn string `json:"check_in"`
+	// The day after its last night.
+	CheckOut string `json:"check_out"`
+	// When it was created.
+	CreatedAt time.Time `json:"created_at"`
+	// The number of guests.
+	Guests int32 `json:"guests"`
+	// When its hold ends; only while held.
+	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Payments less refunds.
+	Paid Money `json:"paid"`
+	// The open payment, or the one that succeeded.
+	PaymentID string `json:"payment_id,omitempty"`
+	// The amount that the guest was mailed a payment link for, while it is unpaid.
+	PaymentRequested *Money `json:"payment_requested,omitempty"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+	// The booker's own reference.
+	Reference string `json:"reference,omitempty"`
+	// The room type; for different rooms, of the first.
+	RoomTypeID string `json:"room_type_id"`
+	// The type of each room; absent if all are of `room_type_id`.
+	RoomTypeIds []string `json:"room_type_ids,omitempty"`
+	// The number of rooms.
+	Rooms int32 `json:"rooms"`
+	// The status.
+	Status string `json:"status"`
+	// One for each room.
+	Stays []EventStayOutline `json:"stays"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The total price.
+	Total Money `json:"total"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// A numbered room.
+type EventRoom struct {
+	// Its condition, as it was last set.
+	Condition string `json:"condition"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The number on the door.
+	Number string `json:"number"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The periods in which it is out of order.
+	Outages []EventOutage `json:"outages"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+	// The version, as in its `ETag`.
+	Version int64 `json:"version"`
+}
+
+// A sale without a booking.
+type EventSale struct {
+	// What was paid, in minor units.
+	Amount int64 `json:"amount"`
+	// The currency of `amount`.
+	Currency string `json:"currency"`
+	// The business date of the sale, or of its reversal.
+	Date string `json:"date"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// How it was paid.
+	PaymentMethod string `json:"payment_method"`
+	// Its number.
+	SaleNumber int32 `json:"sale_number"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// One room of a reservation, with its doors, and without its guests and amounts.
 type EventStay struct {
 	// The date of its first night.
 	CheckIn string `json:"check_in"`
 	// The day after its last night; after an early departure, the day of that.
 	CheckOut string `json:"check_out"`
-	// Unique within the reservation.
+	// Its rooms in the order of time. Empty once it has ended, and before the check-in unless staff has chosen its
+	// room.
+	Doors []EventDoor `json:"doors"`
+	// The hotel.
+	HotelID string `json:"hotel_id"`
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The room that its guests are in on the hotel's business date, will arrive in, or have just left.
+	RoomID string `json:"room_id,omitempty"`
+	// The number of that room.
+	RoomNumber string `json:"room_number,omitempty"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Its own status.
+	Status string `json:"status"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+	// The version of its reservation. The event on the day of a planned move repeats it.
+	Version int64 `json:"version"`
+}
+
+// One room of a reservation.
+type EventStayOutline struct {
+	// The date of its first night.
+	CheckIn string `json:"check_in"`
+	// The day after its last night; after an early departure, the day of that.
+	CheckOut string `json:"check_out"`
+	// The id of the stay.
 	ID string `json:"id"`
 	// Its own status.
 	Status string `json:"status"`
+}
+
+// One page of a list.
+type EventStayPage struct {
+	// The items of this page.
+	Items []EventStay `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// An account.
+type EventUser struct {
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
+}
+
+// A webhook endpoint.
+type EventWebhookEndpoint struct {
+	// Unique among all objects of this server, and the same in each event of the object.
+	ID string `json:"id"`
+	// The kind of object.
+	Object string `json:"object"`
+	// Whether it is a test: as the event's `test`.
+	Test bool `json:"test"`
 }
 
 // An account in an export.
@@ -3041,7 +3606,7 @@ type ExportedEnquiry struct {
 	CreatedAt time.Time `json:"created_at"`
 	// The email address for the hotel's offer.
 	Email string `json:"email"`
-	// The property
+	// The hotel
 	HotelID string `json:"hotel_id"`
 	// `enq_…`
 	ID string `json:"id"`
@@ -3065,12 +3630,12 @@ type ExportedGuest struct {
 	ContactDetails ContactDetails `json:"contact_details"`
 	// When it was made
 	CreatedAt time.Time `json:"created_at"`
-	// The property
+	// The hotel
 	HotelID string `json:"hotel_id"`
 	// `gst_…`
 	ID string `json:"id"`
 	// Notes of the hotel's staff
-	Notes []string `json:"notes"`
+	NoteTexts []string `json:"note_texts"`
 	// Other names, addresses and phone numbers with which the guest has booked
 	OtherTexts []string `json:"other_texts"`
 }
@@ -3079,7 +3644,7 @@ type ExportedGuest struct {
 type ExportedMessage struct {
 	// The latest message about a portal's booking.
 	ChannelMessage ChannelMessage `json:"channel_message"`
-	// The property
+	// The hotel
 	HotelID string `json:"hotel_id"`
 	// Its other personal texts, such as the address and the requests
 	OtherTexts []string `json:"other_texts"`
@@ -3087,30 +3652,32 @@ type ExportedMessage struct {
 
 // A payment in an export.
 type ExportedPayment struct {
-	// An amount of money.
-	Amount *Money `json:"amount,omitempty"`
+	// In minor units
+	Amount *int64 `json:"amount,omitempty"`
 	// The bank's id of a payment by card
 	BankReference string `json:"bank_reference,omitempty"`
 	// When it was started
 	CreatedAt time.Time `json:"created_at"`
+	// The currency of the amount and the refunds
+	Currency string `json:"currency,omitempty"`
 	// The guest's address at the time
 	Email string `json:"email,omitempty"`
 	// `pay_…`
 	ID string `json:"id"`
 	// The invoice that it was recorded for
 	InvoiceID string `json:"invoice_id,omitempty"`
-	// How it was paid
-	Method string `json:"method"`
-	// The masked card, or the method at the hotel
-	MethodName string `json:"method_name,omitempty"`
 	// The guest's name on the receipt
 	Name string `json:"name"`
 	// The words of staff about its refunds
-	Notes []string `json:"notes"`
+	NoteTexts []string `json:"note_texts"`
+	// How it was paid
+	PaymentMethod string `json:"payment_method"`
+	// The masked card, or the method at the hotel
+	PaymentMethodName string `json:"payment_method_name,omitempty"`
 	// Present if the payment has succeeded
 	ReceiptNumber string `json:"receipt_number,omitempty"`
-	// The amounts of its refunds
-	Refunds []Money `json:"refunds"`
+	// The amounts of its refunds, in minor units
+	RefundAmounts []int64 `json:"refund_amounts"`
 	// `rsv_…`
 	ReservationID string `json:"reservation_id"`
 }
@@ -3136,7 +3703,7 @@ type ExportedReservation struct {
 	// The guest's earlier addresses
 	FormerEmails []string `json:"former_emails"`
 	// The guest of a reservation.
-	Guest Guest `json:"guest"`
+	Guest ReservationGuest `json:"guest"`
 	// The number of people, with the children
 	Guests int32 `json:"guests"`
 	// The hotel's name
@@ -3150,7 +3717,7 @@ type ExportedReservation struct {
 	// The numbers of its invoices
 	InvoiceNumbers []string `json:"invoice_numbers"`
 	// Notes of the hotel's staff
-	Notes []string `json:"notes"`
+	NoteTexts []string `json:"note_texts"`
 	// All its other personal texts, such as the descriptions of charges
 	OtherTexts []string `json:"other_texts"`
 	// The booker's own reference
@@ -3214,12 +3781,12 @@ type ExternalAmountCorrect struct {
 
 // An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
 // up, the amount that it has `collected`, its `commission`, the money that was `paid` at the channel manager or
-// `paid_before` in a former system, or the part of that which the property has paid back.
+// `paid_before` in a former system, or the part of that which the hotel has paid back.
 type ExternalAmountKind string
 
 const (
-	ExternalAmountKindCollected          ExternalAmountKind = "collected"
 	ExternalAmountKindFee                ExternalAmountKind = "fee"
+	ExternalAmountKindCollected          ExternalAmountKind = "collected"
 	ExternalAmountKindCommission         ExternalAmountKind = "commission"
 	ExternalAmountKindPaidBefore         ExternalAmountKind = "paid_before"
 	ExternalAmountKindPaidBackInCash     ExternalAmountKind = "paid_back_in_cash"
@@ -3239,13 +3806,13 @@ type Extra struct {
 	ID string `json:"id"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
-	// The name that guests see; unique within the property.
+	// The name that guests see; unique within the hotel.
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames []string `json:"room_type_names,omitempty"`
-	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -3253,7 +3820,7 @@ type Extra struct {
 type ExtraChoice struct {
 	// One of the hotel's `extras`. A compulsory one is ignored.
 	ExtraID string `json:"extra_id"`
-	// The number of items or persons. Absent: one item, or all guests aged 2 and over.
+	// The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
 	Quantity *int32 `json:"quantity,omitempty"`
 }
 
@@ -3269,13 +3836,13 @@ type ExtraCreate struct {
 	ID string `json:"id,omitempty"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
-	// The name that guests see; unique within the property.
+	// The name that guests see; unique within the hotel.
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames []string `json:"room_type_names,omitempty"`
-	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -3290,10 +3857,10 @@ type ExtraPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then
-// added to them, unless they have it. Responses have all members.
+// The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added
+// to them, unless they have it. Responses have all members.
 type ExtraTax struct {
-	// The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+	// The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
 	ID string `json:"id,omitempty"`
 	// Whether the price includes it.
 	Included *bool `json:"included,omitempty"`
@@ -3324,14 +3891,20 @@ type ExtraUpdate struct {
 	Compulsory *bool `json:"compulsory,omitempty"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *Nullable[int32] `json:"max_quantity,omitempty"`
-	// The name that guests see; unique within the property.
+	// The name that guests see; unique within the hotel.
 	Name *string `json:"name,omitempty"`
 	// The unit.
 	Per *ExtraUnit `json:"per,omitempty"`
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames *[]string `json:"room_type_names,omitempty"`
-	// Its only tax: one of the property's `taxes`, whose changes it follows.
+	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
 	Tax *Nullable[ExtraTax] `json:"tax,omitempty"`
+}
+
+// The object after the event.
+type FeedEventData struct {
+	// A gap in the feed.
+	Object EventFeed `json:"object"`
 }
 
 // An invalid field.
@@ -3346,14 +3919,16 @@ type FieldProblem struct {
 
 // A difference between the bank, payments and reservations.
 type Finding struct {
-	// The captured amount, if the payment is known.
-	Amount *Money `json:"amount,omitempty"`
+	// The captured amount in minor units, if the payment is known.
+	Amount *int64 `json:"amount,omitempty"`
 	// The number by which the guest knows the booking.
 	BookingNumber string `json:"booking_number"`
 	// The day of arrival.
 	CheckIn string `json:"check_in,omitempty"`
 	// The day of departure.
 	CheckOut string `json:"check_out,omitempty"`
+	// The currency of `amount` (ISO 4217), such as `EUR`.
+	Currency string `json:"currency,omitempty"`
 	// When it ended. It is listed for another 30 days.
 	EndedAt *time.Time `json:"ended_at,omitempty"`
 	// When it was found.
@@ -3457,7 +4032,7 @@ type Folio struct {
 	Balance Balance `json:"balance"`
 	// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
 	DueOnAccount Balance `json:"due_on_account"`
-	// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+	// In the order of their posting. Lines are only appended: a correction is a line that reverses another.
 	Lines []FolioLine `json:"lines"`
 	// The booker, and each other payer who has a line.
 	Payers []FolioPayer `json:"payers"`
@@ -3465,11 +4040,54 @@ type Folio struct {
 	Routing FolioRouting `json:"routing"`
 }
 
+// A discount of an `amount` or a `percent`.
+type FolioDiscountCreate struct {
+	// In minor units, and at most the rest of its lines.
+	Amount *int64 `json:"amount,omitempty"`
+	// Standing charges of one payer. By default one payer's nights with their percentage tourist taxes, or their
+	// fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
+	LineNumbers []int32 `json:"line_numbers,omitempty"`
+	// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+	Payer *Payer `json:"payer,omitempty"`
+	// In place of `amount`: a percentage of its lines after earlier discounts.
+	Percent *float64 `json:"percent,omitempty"`
+	// Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason,omitempty"`
+	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+	Reference string `json:"reference,omitempty"`
+	// The stay that it is for. By default the only one, or else the whole booking.
+	StayID string `json:"stay_id,omitempty"`
+}
+
+// The object after the event.
+type FolioEventData struct {
+	// The folio of a reservation, with its new lines.
+	Object EventFolio `json:"object"`
+}
+
+// An extra or an article to post.
+type FolioExtraCreate struct {
+	// In place of a `quantity`, for an article that is a `liability`, such as a tip: its amount in minor units.
+	Amount *int64 `json:"amount,omitempty"`
+	// One of the hotel's extras or articles, at its present price and with its tax.
+	ExtraID string `json:"extra_id"`
+	// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+	Payer *Payer `json:"payer,omitempty"`
+	// How many of it.
+	Quantity *int32 `json:"quantity,omitempty"`
+	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+	Reference string `json:"reference,omitempty"`
+	// The stay that it is for. By default the only one, or else the whole booking.
+	StayID string `json:"stay_id,omitempty"`
+}
+
 // A line of a folio.
 type FolioLine struct {
 	// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
 	Amount int64 `json:"amount"`
-	// The currency of its amounts. Only in the list of a property's lines.
+	// The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
 	Currency string `json:"currency,omitempty"`
 	// The night that it is for, or else the hotel's business date when it was posted.
 	Date string `json:"date"`
@@ -3484,13 +4102,13 @@ type FolioLine struct {
 	Kind FolioLineKind `json:"kind"`
 	// Of a gift voucher or a tip, which is no revenue.
 	Liability Liability `json:"liability,omitempty"`
+	// Counts the lines, from 1.
+	LineNumber int32 `json:"line_number"`
 	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
 	// line.
-	MovedFrom *int32 `json:"moved_from,omitempty"`
+	MovedFromLineNumber *int32 `json:"moved_from_line_number,omitempty"`
 	// `amount` without its taxes.
 	NetAmount int64 `json:"net_amount"`
-	// Counts the lines, from 1.
-	Number int32 `json:"number"`
 	// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
 	PaidAtHotel *bool `json:"paid_at_hotel,omitempty"`
 	// Who pays the charge, or for whom the payment or refund is.
@@ -3500,7 +4118,7 @@ type FolioLine struct {
 	// When it was posted.
 	PostedAt time.Time `json:"posted_at"`
 	// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
-	// property's lines.
+	// hotel's lines.
 	Reason string `json:"reason,omitempty"`
 	// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these
 	// parts.
@@ -3510,13 +4128,13 @@ type FolioLine struct {
 	// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
 	// shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
 	// number.
-	Replaces *int32 `json:"replaces,omitempty"`
-	// The reservation. Only in the list of a property's lines.
+	ReplacesLineNumber *int32 `json:"replaces_line_number,omitempty"`
+	// The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The number of the line that this one reverses.
-	Reverses *int32 `json:"reverses,omitempty"`
+	ReversesLineNumber *int32 `json:"reverses_line_number,omitempty"`
 	// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
-	SplitFrom *int32 `json:"split_from,omitempty"`
+	SplitFromLineNumber *int32 `json:"split_from_line_number,omitempty"`
 	// The stay that it is for; absent if it is for the whole booking.
 	StayID string `json:"stay_id,omitempty"`
 	// The taxes in `amount`.
@@ -3525,43 +4143,22 @@ type FolioLine struct {
 	WriteOffKind WriteOffKind `json:"write_off_kind,omitempty"`
 }
 
-// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
-// `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+// A charge that is not on the price list.
 type FolioLineCreate struct {
-	// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
-	Amount *int64 `json:"amount,omitempty"`
+	// With its tax, in minor units.
+	Amount int64 `json:"amount"`
 	// The text on the folio and on receipts.
-	Description string `json:"description,omitempty"`
-	// An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in
-	// proportion, follows them to another payer, and lapses with them. If it was paid, the balance becomes negative
-	// until staff refunds it.
-	Discount *int64 `json:"discount,omitempty"`
-	// Instead of `discount`: a percentage of `lines` after earlier discounts.
-	DiscountPercent *float64 `json:"discount_percent,omitempty"`
-	// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
-	// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
-	// response is the first.
-	ExemptPersons *int32 `json:"exempt_persons,omitempty"`
-	// One of the property's extras or articles, at its present price and with its tax.
-	ExtraID string `json:"extra_id,omitempty"`
-	// For a discount: the numbers of standing charges of one payer. By default one payer's nights with their
-	// percentage tourist taxes, or their fees if they have no nights. Among several payers that is the booker,
-	// unless `payer` names another.
-	Lines []int64 `json:"lines,omitempty"`
-	// By default that of the folio's `routing`. Naming one needs `billing:write`.
+	Description string `json:"description"`
+	// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
 	Payer *Payer `json:"payer,omitempty"`
-	// How many of the extra; 1 by default.
-	Quantity *int32 `json:"quantity,omitempty"`
-	// Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
-	Reason string `json:"reason,omitempty"`
 	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
 	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
 	Reference string `json:"reference,omitempty"`
 	// The stay that it is for. By default the only one, or else the whole booking.
 	StayID string `json:"stay_id,omitempty"`
-	// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's
+	// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the hotel's
 	// `taxes`; one that is due on no night has `"applies_to": "other"`.
-	TaxPercent *float64 `json:"tax_percent,omitempty"`
+	TaxPercent float64 `json:"tax_percent"`
 }
 
 // The subject of a line.
@@ -3593,12 +4190,6 @@ type FolioLinePage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// Why a line is reversed.
-type FolioLineReverse struct {
-	// Only staff reads it, and it is erased with the guest.
-	Reason string `json:"reason,omitempty"`
-}
-
 // The part to split off a charge.
 type FolioLineSplit struct {
 	// In minor units, with its taxes. It must be less than the line's `amount`.
@@ -3610,8 +4201,8 @@ type FolioLineSplit struct {
 
 // Charges to move to another payer.
 type FolioLinesMove struct {
-	// Their numbers. A charge that has moved before can be named by any number that it has had.
-	Lines []int64 `json:"lines"`
+	// A charge that has moved before can be named by any number that it has had.
+	LineNumbers []int32 `json:"line_numbers"`
 	// The new payer.
 	Payer Payer `json:"payer"`
 }
@@ -3630,27 +4221,27 @@ type FolioReduction struct {
 	// In minor units, with its taxes and with the sign of the discount.
 	Amount int64 `json:"amount"`
 	// The number of the charge's line.
-	Number int32 `json:"number"`
+	LineNumber int32 `json:"line_number"`
 }
 
 // The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
 // without a stay.
 type FolioRouting struct {
 	// Extras, incidentals, and taxes that are paid at the hotel.
-	OtherCharges Payer `json:"other_charges"`
+	OtherCharges RoutingPayer `json:"other_charges"`
 	// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
-	RoomCharges Payer `json:"room_charges"`
+	RoomCharges RoutingPayer `json:"room_charges"`
 }
 
-// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+// The payers of new charges.
 type FolioRoutingCreate struct {
 	// Whether the charges that are on no valid invoice move to these payers too.
 	MoveLines *bool `json:"move_lines,omitempty"`
 	// Chosen extras, incidentals, and taxes that are paid at the hotel.
-	OtherCharges Payer `json:"other_charges"`
+	OtherCharges RoutingPayer `json:"other_charges"`
 	// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
 	// that they concern.
-	RoomCharges Payer `json:"room_charges"`
+	RoomCharges RoutingPayer `json:"room_charges"`
 }
 
 // A tax in a line of a folio.
@@ -3665,6 +4256,21 @@ type FolioTax struct {
 	Percent *float64 `json:"percent,omitempty"`
 	// The amount on which `percent` is due, in minor units.
 	TaxableAmount *int64 `json:"taxable_amount,omitempty"`
+}
+
+// An exemption from tourist tax.
+type FolioTaxWaiverCreate struct {
+	// So many guests of the stay owe no tourist tax, with those of earlier waivers.
+	ExemptPersons *int32 `json:"exempt_persons,omitempty"`
+	// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+	Payer *Payer `json:"payer,omitempty"`
+	// Why they are exempt. Only staff reads it, and it is erased with the guest.
+	Reason string `json:"reason"`
+	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+	Reference string `json:"reference,omitempty"`
+	// The stay that it is for. By default the only one, or else the whole booking.
+	StayID string `json:"stay_id,omitempty"`
 }
 
 // How a client can obtain tokens.
@@ -3722,7 +4328,7 @@ const (
 	GroupStateUnavailable GroupState = "unavailable"
 )
 
-// The guest of a reservation.
+// The guest of a new reservation.
 type Guest struct {
 	// The email address, to which the confirmation and the receipt are sent.
 	Email string `json:"email"`
@@ -3735,20 +4341,43 @@ type Guest struct {
 	Phone string `json:"phone,omitempty"`
 }
 
+// The object after the event.
+type GuestEventData struct {
+	// The record of a guest, without its details.
+	Object EventGuest `json:"object"`
+}
+
 // A guest in a list.
 type GuestItem struct {
+	// Street and number.
+	Address string `json:"address,omitempty"`
 	// With `in_register`: the date of birth, if the register has it.
 	BornOn string `json:"born_on,omitempty"`
+	// The city, town or village.
+	City string `json:"city,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2).
+	Country string `json:"country,omitempty"`
+	// With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your
+	// copy.
+	Deleted *bool `json:"deleted,omitempty"`
 	// The email address.
 	Email string `json:"email,omitempty"`
 	// `gue_…`
 	ID string `json:"id"`
-	// The full name.
-	Name string `json:"name"`
+	// The guest's language (such as `de` or `pt-PT`).
+	Language string `json:"language,omitempty"`
+	// With `deleted`: the record that it was merged into.
+	MergedIntoID string `json:"merged_into_id,omitempty"`
+	// The full name. Absent only if the record is `deleted`.
+	Name string `json:"name,omitempty"`
 	// The phone number.
 	Phone string `json:"phone,omitempty"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
 	// With `in_register`: the reservation of the person's latest stay.
 	ReservationID string `json:"reservation_id,omitempty"`
+	// When the record was last changed, or deleted. Absent with `in_register`.
+	UpdatedAt *time.Time `json:"updated_at,omitempty"`
 }
 
 // One page of a list.
@@ -3791,7 +4420,7 @@ type GuestNotePage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+// A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
 type GuestRecord struct {
 	// Street and number.
 	Address string `json:"address,omitempty"`
@@ -3811,9 +4440,11 @@ type GuestRecord struct {
 	Phone string `json:"phone,omitempty"`
 	// The postcode.
 	Postcode string `json:"postcode,omitempty"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
 }
 
-// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+// A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
 type GuestRecordCreate struct {
 	// Street and number.
 	Address string `json:"address,omitempty"`
@@ -3853,10 +4484,10 @@ type GuestRecordUpdate struct {
 	Postcode *Nullable[string] `json:"postcode,omitempty"`
 }
 
-// Changes to the guest's details. Absent fields are unchanged.
+// Changes to the guest's details. Absent members are unchanged.
 type GuestUpdate struct {
-	// The country of residence (ISO 3166-1 alpha-2), for statistics.
-	Country *string `json:"country,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2), for statistics; null removes it.
+	Country *Nullable[string] `json:"country,omitempty"`
 	// The mail address.
 	Email *string `json:"email,omitempty"`
 	// The language of mails and documents, a tag of BCP 47 such as `ja`.
@@ -3867,6 +4498,48 @@ type GuestUpdate struct {
 	Phone *Nullable[string] `json:"phone,omitempty"`
 }
 
+// The guests of one stay on one night.
+type HeadCount struct {
+	// The number of adults.
+	Adults int32 `json:"adults"`
+	// With infants.
+	ChildCount int32 `json:"child_count"`
+	// One for each infant, up to the number that the room type has.
+	Cots int32 `json:"cots"`
+	// Whether it is their last night.
+	Departs bool `json:"departs"`
+	// Those that were chosen by the night, such as breakfast.
+	Extras []HeadCountExtra `json:"extras"`
+	// Only with `reservations:read`.
+	GuestName string `json:"guest_name,omitempty"`
+	// The meals in their rate.
+	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The special requests of the booking. Only with `reservations:read`.
+	Requests string `json:"requests,omitempty"`
+	// Absent if the stay has no room.
+	RoomID string `json:"room_id,omitempty"`
+	// The name under which the room was booked.
+	RoomTypeName string `json:"room_type_name"`
+	// That of the stay.
+	Status StayStatus `json:"status"`
+	// Only with `reservations:read`.
+	StayID string `json:"stay_id,omitempty"`
+}
+
+// An extra on one night.
+type HeadCountExtra struct {
+	// Its name.
+	Name string `json:"name"`
+	// How many of it.
+	Quantity int32 `json:"quantity"`
+}
+
+// The people in a hotel on one night.
+type HeadCounts struct {
+	// One for each stay, whether or not its guests have arrived.
+	Stays []HeadCount `json:"stays"`
+}
+
 // An entry in the history of a reservation.
 type HistoryEntry struct {
 	// When it happened.
@@ -3874,7 +4547,7 @@ type HistoryEntry struct {
 	// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a
 	// timer did it.
 	By string `json:"by,omitempty"`
-	// The name that the property keeps for that user.
+	// The name that the hotel keeps for that user.
 	ByName string `json:"by_name,omitempty"`
 	// The total that the reservation would have had without that agreement.
 	ListTotal *Balance `json:"list_total,omitempty"`
@@ -3912,8 +4585,427 @@ const (
 	HoldStepConfirmation HoldStep = "confirmation"
 )
 
-// A hotel with its room types and rate plans.
+// A hotel.
 type Hotel struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead.
+	AbsorbsTaxChanges bool `json:"absorbs_tax_changes"`
+	// The numbers of the journal's accounts, and the details for DATEV.
+	Accounting Accounting `json:"accounting"`
+	// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+	// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+	// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
+	AcknowledgedUncertified []FiscalFeature `json:"acknowledged_uncertified,omitempty"`
+	// Whether the hotel can be booked.
+	Active bool `json:"active"`
+	// Street and number, as far as known.
+	Address string `json:"address"`
+	// Identifiers such as `wifi` and `pool`, sorted.
+	Amenities []string `json:"amenities"`
+	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+	// with other coordinates does not keep it.
+	ApproximatePosition bool `json:"approximate_position"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+	Articles []Article `json:"articles,omitempty"`
+	// The cancellation policies that rate plans can choose by name.
+	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+	// nights.
+	CardIncidentalsMaxAmount *int64 `json:"card_incidentals_max_amount,omitempty"`
+	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+	CashPayments CashPayments `json:"cash_payments"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded.
+	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on.
+	CheckInTime string `json:"check_in_time"`
+	// When check-out ends, in local time.
+	CheckOutTime string `json:"check_out_time"`
+	// The name of the city, town or village. Any place is accepted.
+	City string `json:"city"`
+	// The colour of its pages, mails and documents.
+	Colour string `json:"colour,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The currency of all its prices (ISO 4217).
+	Currency string `json:"currency"`
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's actions.
+	DayEndTime string `json:"day_end_time"`
+	// Plain text.
+	Description string `json:"description"`
+	// The address for mails to the hotel.
+	Email string `json:"email,omitempty"`
+	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+	EmergencyListTime string `json:"emergency_list_time,omitempty"`
+	// The services that guests can add to a stay, and the compulsory charges.
+	Extras []Extra `json:"extras"`
+	// The settings of the guest register.
+	GuestRegister RegisterSettings `json:"guest_register"`
+	// Its id, which follows from the reference.
+	ID string `json:"id"`
+	// The settings for invoices. Issued invoices do not change with them.
+	Invoicing Invoicing `json:"invoicing"`
+	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+	// default.
+	Language string `json:"language,omitempty"`
+	// Degrees north.
+	Latitude float64 `json:"latitude"`
+	// Degrees east.
+	Longitude float64 `json:"longitude"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	MailTexts []MailTexts `json:"mail_texts,omitempty"`
+	// The name that guests see.
+	Name string `json:"name"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none.
+	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
+	// The payment terms that rate plans can choose by name.
+	PaymentTerms []NamedPaymentRule `json:"payment_terms"`
+	// The phone number for guests, with country code.
+	Phone string `json:"phone,omitempty"`
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
+	Photos []string `json:"photos"`
+	// The postcode. An import with another city does not keep it.
+	Postcode string `json:"postcode,omitempty"`
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+	Promotions []Promotion `json:"promotions,omitempty"`
+	// The rating by guests, 0 to 10; 0 without a rating.
+	Rating float64 `json:"rating"`
+	// Your own reference of the hotel.
+	Reference string `json:"reference"`
+	// The region or island, by which guests can search. An import with another city does not keep it.
+	Region string `json:"region,omitempty"`
+	// The room types.
+	RoomTypes []HotelRoomType `json:"room_types"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+	Seasons []Season `json:"seasons"`
+	// 0 (none) to 5.
+	Stars int32 `json:"stars"`
+	// Only in the response to a change with `dry_run`.
+	TaxChange *TaxChangePreview `json:"tax_change,omitempty"`
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
+	Taxes []TaxRule `json:"taxes"`
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
+	TimeZone string `json:"time_zone"`
+	// Taxes with an amount for each person and night.
+	TouristTaxes []TouristTax `json:"tourist_taxes"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+	TransferDays *int32 `json:"transfer_days,omitempty"`
+	// Its texts in other languages, with at most 100,000 characters together.
+	Translations []Translation `json:"translations"`
+	// When it was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+	// The VAT id, or another tax number, for invoices and receipts.
+	VatID string `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+	VatOnFees bool `json:"vat_on_fees"`
+	// Values of the location that do not fit the coordinates. Omitted if there are none.
+	Warnings []HotelWarning `json:"warnings,omitempty"`
+}
+
+// Changes to the calendars of a hotel: at most 5,000 updates.
+type HotelCalendarUpdate struct {
+	// The room types that change.
+	RoomTypes []RoomTypeCalendarUpdate `json:"room_types"`
+}
+
+// A client to create for one hotel.
+type HotelClientCreate struct {
+	// The name that the hotel's logs show for its actions.
+	Name string `json:"name"`
+	// Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+	Scopes []string `json:"scopes"`
+}
+
+// A hotel, with the members of an import line.
+type HotelCreate struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead. An import that lacks it keeps the stored value.
+	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
+	// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+	// value.
+	Accounting *Accounting `json:"accounting,omitempty"`
+	// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+	// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+	// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty. An
+	// import that lacks it keeps the stored value.
+	AcknowledgedUncertified []FiscalFeature `json:"acknowledged_uncertified,omitempty"`
+	// Whether the hotel can be booked.
+	Active *bool `json:"active,omitempty"`
+	// Street and number, as far as known.
+	Address string `json:"address,omitempty"`
+	// Identifiers such as `wifi` and `pool`, sorted.
+	Amenities []string `json:"amenities,omitempty"`
+	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+	// with other coordinates does not keep it. An import that lacks it keeps the stored value.
+	ApproximatePosition *bool `json:"approximate_position,omitempty"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+	// import that lacks it keeps the stored value.
+	Articles []ArticleCreate `json:"articles,omitempty"`
+	// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+	// nights. An import that lacks it keeps the stored value.
+	CardIncidentalsMaxAmount *int64 `json:"card_incidentals_max_amount,omitempty"`
+	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An
+	// import that lacks it keeps the stored value.
+	CashPayments CashPayments `json:"cash_payments,omitempty"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded. An import that lacks it keeps the stored value.
+	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on. An import that lacks it keeps the stored value.
+	CheckInTime string `json:"check_in_time,omitempty"`
+	// When check-out ends, in local time. An import that lacks it keeps the stored value.
+	CheckOutTime string `json:"check_out_time,omitempty"`
+	// The name of the city, town or village. Any place is accepted.
+	City string `json:"city"`
+	// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
+	Colour string `json:"colour,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The currency of all its prices (ISO 4217).
+	Currency string `json:"currency"`
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's actions. An import that lacks it keeps the stored value.
+	DayEndTime string `json:"day_end_time,omitempty"`
+	// Plain text.
+	Description string `json:"description,omitempty"`
+	// The address for mails to the hotel.
+	Email string `json:"email,omitempty"`
+	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that
+	// lacks it keeps the stored value.
+	EmergencyListTime string `json:"emergency_list_time,omitempty"`
+	// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+	// stored value.
+	Extras []ExtraCreate `json:"extras,omitempty"`
+	// The settings of the guest register. An import that lacks it keeps the stored value.
+	GuestRegister *RegisterSettings `json:"guest_register,omitempty"`
+	// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+	// value.
+	Invoicing *Invoicing `json:"invoicing,omitempty"`
+	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+	// default. An import that lacks it keeps the stored value.
+	Language string `json:"language,omitempty"`
+	// Degrees north.
+	Latitude float64 `json:"latitude"`
+	// Degrees east.
+	Longitude float64 `json:"longitude"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	// An import that lacks it keeps the stored value.
+	MailTexts []MailTexts `json:"mail_texts,omitempty"`
+	// The name that guests see.
+	Name string `json:"name"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none. An import that lacks it keeps the stored value.
+	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
+	// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+	PaymentTerms []NamedPaymentRule `json:"payment_terms,omitempty"`
+	// The phone number for guests, with country code. An import that lacks it keeps the stored value.
+	Phone string `json:"phone,omitempty"`
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
+	Photos []string `json:"photos,omitempty"`
+	// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
+	Postcode string `json:"postcode,omitempty"`
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
+	// it keeps the stored value.
+	Promotions []Promotion `json:"promotions,omitempty"`
+	// The rating by guests, 0 to 10; 0 without a rating.
+	Rating *float64 `json:"rating,omitempty"`
+	// Your own reference of the hotel.
+	Reference string `json:"reference"`
+	// The region or island, by which guests can search. An import with another city does not keep it. An import that
+	// lacks it keeps the stored value.
+	Region string `json:"region,omitempty"`
+	// The room types.
+	RoomTypes []HotelRoomTypeCreate `json:"room_types"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+	// import that lacks it keeps the stored value.
+	Seasons []Season `json:"seasons,omitempty"`
+	// 0 (none) to 5.
+	Stars *int32 `json:"stars,omitempty"`
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
+	Taxes []TaxRule `json:"taxes,omitempty"`
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
+	TimeZone string `json:"time_zone"`
+	// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
+	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+	// keeps the stored value.
+	TransferDays *int32 `json:"transfer_days,omitempty"`
+	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+	// stored value.
+	Translations []Translation `json:"translations,omitempty"`
+	// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
+	VatID string `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+	// import that lacks it keeps the stored value.
+	VatOnFees *bool `json:"vat_on_fees,omitempty"`
+}
+
+// The object after the event.
+type HotelEventData struct {
+	// A hotel, without its details.
+	Object EventHotel `json:"object"`
+}
+
+// A hotel in a list. If the request has dates, it includes the cheapest offer.
+type HotelItem struct {
+	// The street and number.
+	Address string `json:"address"`
+	// The amenities, such as `wifi`, in alphabetical order.
+	Amenities []string `json:"amenities"`
+	// Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a
+	// distance.
+	ApproximatePosition bool `json:"approximate_position"`
+	// The cheapest offer. Omitted if the request has no dates.
+	CheapestOffer *CheapestOffer `json:"cheapest_offer,omitempty"`
+	// The name of the city.
+	City string `json:"city"`
+	// The id of the city.
+	CityID string `json:"city_id"`
+	// The country code (ISO 3166-1 alpha-2).
+	Country string `json:"country"`
+	// Whether this is a fictional hotel for demonstrations.
+	Demo bool `json:"demo"`
+	// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
+	// searched.
+	DistanceKm float64 `json:"distance_km"`
+	// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
+	FromPrice Money `json:"from_price"`
+	// The id.
+	ID string `json:"id"`
+	// The latitude, in degrees north.
+	Latitude float64 `json:"latitude"`
+	// The longitude, in degrees east.
+	Longitude float64 `json:"longitude"`
+	// The name.
+	Name string `json:"name"`
+	// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
+	// one.
+	Photos []string `json:"photos"`
+	// The guests' rating, from 0.1 to 10. Omitted if there is none.
+	Rating *float64 `json:"rating,omitempty"`
+	// The number of stars, from 0 (unrated) to 5.
+	Stars int32 `json:"stars"`
+	// The time zone (IANA name).
+	TimeZone string `json:"time_zone"`
+	// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
+	Total *Money `json:"total,omitempty"`
+}
+
+// A page of hotels.
+type HotelList struct {
+	// The time of the newest change of availability, prices or hotels that this list includes.
+	AsOf time.Time `json:"as_of"`
+	// The number of hotels on all pages. Omitted if the request has no `count=true`.
+	Count *int32 `json:"count,omitempty"`
+	// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
+	// omitted.
+	Incomplete *bool `json:"incomplete,omitempty"`
+	// The hotels of this page.
+	Items []HotelItem `json:"items"`
+	// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
+	// omitted.
+	Nearby []HotelItem `json:"nearby,omitempty"`
+	// The cursor of the next page. Null on the last page.
+	NextCursor *string `json:"next_cursor"`
+	// The city that was searched. Omitted for a region and for `near`.
+	SearchedCity *City `json:"searched_city,omitempty"`
+	// The region that was searched, if `city` named one.
+	SearchedRegion *Destination `json:"searched_region,omitempty"`
+}
+
+// A night at a hotel with its lowest price.
+type HotelNight struct {
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// Whether a stay can end on this day.
+	Departure bool `json:"departure"`
+	// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
+	MinStay *int32 `json:"min_stay,omitempty"`
+	// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms
+	// of one type are available.
+	Price *Money `json:"price,omitempty"`
+}
+
+// One page of a list.
+type HotelNightPage struct {
+	// The items of this page.
+	Items []HotelNight `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A photo that staff has uploaded.
+type HotelPhoto struct {
+	// A description of the photo, for guests who cannot see it.
+	AltText string `json:"alt_text"`
+	// The height of the largest file, in pixels.
+	Height int32 `json:"height"`
+	// Its id.
+	ID string `json:"id"`
+	// Whether it is the logo of the hotel.
+	Logo bool `json:"logo"`
+	// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
+	// the smallest file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
+	Path string `json:"path"`
+	// The room type that it shows. Omitted for a photo of the hotel as a whole.
+	RoomTypeID string `json:"room_type_id,omitempty"`
+	// The width of the largest file, in pixels.
+	Width int32 `json:"width"`
+}
+
+// A photo to add.
+type HotelPhotoCreate struct {
+	// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
+	AltText string `json:"alt_text,omitempty"`
+	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
+	// baseline JPEG can have 210 megapixels, and other files 50.
+	Image string `json:"image"`
+	// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
+	// pixels.
+	Logo *bool `json:"logo,omitempty"`
+	// The room type that it shows. Without it, it shows the hotel as a whole.
+	RoomTypeID string `json:"room_type_id,omitempty"`
+}
+
+// One page of a list.
+type HotelPhotoPage struct {
+	// The items of this page.
+	Items []HotelPhoto `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type HotelPhotoUpdate struct {
+	// A description of the photo, for guests who cannot see it.
+	AltText *string `json:"alt_text,omitempty"`
+	// The place among the photos of the hotel, from 1. Lists show the first photo.
+	Position *int32 `json:"position,omitempty"`
+	// The room type that it shows; null for the hotel as a whole.
+	RoomTypeID *Nullable[string] `json:"room_type_id,omitempty"`
+}
+
+// A hotel with its room types and rate plans.
+type HotelProfile struct {
 	// Whether the hotel can be booked.
 	Active bool `json:"active"`
 	// The street and number.
@@ -3952,7 +5044,7 @@ type Hotel struct {
 	// The latitude, in degrees north.
 	Latitude float64 `json:"latitude"`
 	// The path of its logo on this server.
-	Logo string `json:"logo,omitempty"`
+	LogoPath string `json:"logo_path,omitempty"`
 	// The longitude, in degrees east.
 	Longitude float64 `json:"longitude"`
 	// The name.
@@ -3984,95 +5076,297 @@ type Hotel struct {
 	VatID string `json:"vat_id,omitempty"`
 }
 
-// A hotel in a list. If the request has dates, it includes the cheapest offer.
-type HotelItem struct {
-	// The street and number.
-	Address string `json:"address"`
-	// The amenities, such as `wifi`, in alphabetical order.
-	Amenities []string `json:"amenities"`
-	// Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a
-	// distance.
-	ApproximatePosition bool `json:"approximate_position"`
-	// The name of the city.
-	City string `json:"city"`
-	// The id of the city.
-	CityID string `json:"city_id"`
-	// The country code (ISO 3166-1 alpha-2).
-	Country string `json:"country"`
-	// Whether this is a fictional hotel for demonstrations.
-	Demo bool `json:"demo"`
-	// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
-	// searched.
-	DistanceKm float64 `json:"distance_km"`
-	// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
-	From Money `json:"from"`
-	// The id.
+// A rate plan. In a request, it updates the one with its reference, else with its name.
+type HotelRatePlan struct {
+	// Whether it is sold.
+	Active bool `json:"active"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults.
+	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
+	Amount int64 `json:"amount"`
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+	Cancellation CancellationRule `json:"cancellation"`
+	// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy string `json:"cancellation_policy,omitempty"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies.
+	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
+	DerivedFrom *Derivation `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// Its id. It is derived at creation from the reference or the name, and does not change with them.
 	ID string `json:"id"`
-	// The latitude, in degrees north.
-	Latitude float64 `json:"latitude"`
-	// The longitude, in degrees east.
-	Longitude float64 `json:"longitude"`
-	// The name.
+	// The most days from booking to arrival.
+	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The fewest days from booking to arrival.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
+	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
-	// The cheapest offer. Omitted if the request has no dates.
-	Offer *CheapestOffer `json:"offer,omitempty"`
-	// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
-	// one.
-	Photos []string `json:"photos"`
-	// The guests' rating, from 0.1 to 10. Omitted if there is none.
-	Rating *float64 `json:"rating,omitempty"`
-	// The number of stars, from 0 (unrated) to 5.
-	Stars int32 `json:"stars"`
-	// The time zone (IANA name).
-	TimeZone string `json:"time_zone"`
-	// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
-	Total *Money `json:"total,omitempty"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public.
+	Negotiated *bool `json:"negotiated,omitempty"`
+	// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+	// repeat them.
+	Payment PaymentRule `json:"payment"`
+	// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+	PaymentTermsName string `json:"payment_terms_name,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar.
+	Restrictions []StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies.
+	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
-// A page of hotels.
-type HotelList struct {
-	// The time of the newest change of availability, prices or hotels that this list includes.
-	AsOf time.Time `json:"as_of"`
-	// The city that was searched. Omitted for a region and for `near`.
-	City *City `json:"city,omitempty"`
-	// The number of hotels on all pages. Omitted if the request has no `count=true`.
-	Count *int32 `json:"count,omitempty"`
-	// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
-	// omitted.
-	Incomplete *bool `json:"incomplete,omitempty"`
-	// The hotels of this page.
-	Items []HotelItem `json:"items"`
-	// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
-	// omitted.
-	Nearby []HotelItem `json:"nearby,omitempty"`
-	// The cursor of the next page. Null on the last page.
-	NextCursor *string `json:"next_cursor"`
-	// The region that was searched, if `city` named one.
-	Region *Destination `json:"region,omitempty"`
-}
-
-// A night at a hotel with its lowest price.
-type HotelNight struct {
-	// The date on which the night begins.
-	Date string `json:"date"`
-	// Whether a stay can end on this day.
-	Departure bool `json:"departure"`
-	// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
-	MinStay *int32 `json:"min_stay,omitempty"`
-	// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms
-	// of one type are available.
-	Price *Money `json:"price,omitempty"`
+// A rate plan. In a request, it updates the one with its reference, else with its name.
+type HotelRatePlanCreate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
+	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
+	Amount *int64 `json:"amount,omitempty"`
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+	Cancellation *CancellationRule `json:"cancellation,omitempty"`
+	// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy string `json:"cancellation_policy,omitempty"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies. An import that lacks it keeps the stored value.
+	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
+	DerivedFrom *Derivation `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
+	// value.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// The most days from booking to arrival. An import that lacks it keeps the stored value.
+	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
+	// The name that guests see; unique within the room type.
+	Name string `json:"name"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
+	// keeps the stored value.
+	Negotiated *bool `json:"negotiated,omitempty"`
+	// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+	// repeat them. An import that lacks it keeps the stored value.
+	Payment *PaymentRule `json:"payment,omitempty"`
+	// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it
+	// keeps the stored value.
+	PaymentTermsName string `json:"payment_terms_name,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+	Restrictions []StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies. An import that lacks it keeps the stored value.
+	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
+	// lacks it keeps the stored value.
+	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
 // One page of a list.
-type HotelNightPage struct {
+type HotelRatePlanPage struct {
 	// The items of this page.
-	Items []HotelNight `json:"items"`
+	Items []HotelRatePlan `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type HotelRatePlanUpdate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults.
+	AdultAmounts *map[string]int64 `json:"adult_amounts,omitempty"`
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
+	Amount *Nullable[int64] `json:"amount,omitempty"`
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+	Cancellation *Nullable[CancellationRule] `json:"cancellation,omitempty"`
+	// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy *Nullable[string] `json:"cancellation_policy,omitempty"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies.
+	ChildAmounts *[]ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
+	DerivedFrom *Nullable[Derivation] `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// The most days from booking to arrival.
+	MaxAdvanceDays *Nullable[int32] `json:"max_advance_days,omitempty"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+	// on it.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+	MealPlan *Nullable[MealPlan] `json:"meal_plan,omitempty"`
+	// The fewest days from booking to arrival.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
+	// The name that guests see; unique within the room type.
+	Name *string `json:"name,omitempty"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public.
+	Negotiated *bool `json:"negotiated,omitempty"`
+	// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+	// repeat them.
+	Payment *Nullable[PaymentRule] `json:"payment,omitempty"`
+	// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+	PaymentTermsName *Nullable[string] `json:"payment_terms_name,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+	Reference *Nullable[string] `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar.
+	Restrictions *[]StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies.
+	SeasonalAmounts *[]SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+	StayDiscounts *[]StayDiscount `json:"stay_discounts,omitempty"`
+}
+
+// A room type. In an import, it updates the one with its reference, else with its name.
+type HotelRoomType struct {
+	// Whether it is sold.
+	Active bool `json:"active"`
+	// Identifiers such as `balcony`, sorted.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed, sorted.
+	Beds []Bed `json:"beds,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`.
+	Cots int32 `json:"cots"`
+	// Plain text.
+	Description string `json:"description,omitempty"`
+	// Its id. It is derived at creation from the reference or the name, and does not change with them.
+	ID string `json:"id"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking.
+	MaxOverbooking int32 `json:"max_overbooking"`
+	// The name that guests see; unique within the hotel.
+	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos []string `json:"photos,omitempty"`
+	// The rate plans. Stored ones that a request lacks go off sale.
+	RatePlans []HotelRatePlan `json:"rate_plans"`
+	// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// The number of rooms on nights without a calendar entry.
+	Rooms int32 `json:"rooms"`
+	// Price factors by month and weekday.
+	Season SeasonFactors `json:"season"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
+	// The maximum number of guests in one room.
+	Sleeps int32 `json:"sleeps"`
+}
+
+// A room type. In an import, it updates the one with its reference, else with its name.
+type HotelRoomTypeCreate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed, sorted. An import that lacks it keeps the stored value.
+	Beds []Bed `json:"beds,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
+	// value.
+	Cots *int32 `json:"cots,omitempty"`
+	// Plain text. An import that lacks it keeps the stored value.
+	Description string `json:"description,omitempty"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking. An import that lacks it keeps the stored value.
+	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
+	// The name that guests see; unique within the hotel.
+	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
+	// keeps the stored value.
+	Photos []string `json:"photos,omitempty"`
+	// The rate plans. Stored ones that a request lacks go off sale.
+	RatePlans []HotelRatePlanCreate `json:"rate_plans"`
+	// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// The number of rooms on nights without a calendar entry.
+	Rooms int32 `json:"rooms"`
+	// Price factors by month and weekday. An import that lacks it keeps the stored value.
+	Season *SeasonFactors `json:"season,omitempty"`
+	// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
+	// The maximum number of guests in one room.
+	Sleeps int32 `json:"sleeps"`
+}
+
+// One page of a list.
+type HotelRoomTypePage struct {
+	// The items of this page.
+	Items []HotelRoomType `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type HotelRoomTypeUpdate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// Identifiers such as `balcony`, sorted.
+	Amenities *[]string `json:"amenities,omitempty"`
+	// One entry for each bed, sorted.
+	Beds *[]Bed `json:"beds,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`.
+	Cots *int32 `json:"cots,omitempty"`
+	// Plain text.
+	Description *string `json:"description,omitempty"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking.
+	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
+	// The name that guests see; unique within the hotel.
+	Name *string `json:"name,omitempty"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos *[]string `json:"photos,omitempty"`
+	// The rate plans. Stored ones that a request lacks go off sale.
+	RatePlans *[]HotelRatePlanCreate `json:"rate_plans,omitempty"`
+	// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+	Reference *Nullable[string] `json:"reference,omitempty"`
+	// The number of rooms on nights without a calendar entry.
+	Rooms *int32 `json:"rooms,omitempty"`
+	// Price factors by month and weekday.
+	Season *Nullable[SeasonFactors] `json:"season,omitempty"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *Nullable[int32] `json:"size_m2,omitempty"`
+	// The maximum number of guests in one room.
+	Sleeps *int32 `json:"sleeps,omitempty"`
 }
 
 // The order of a list of hotels.
@@ -4099,7 +5393,7 @@ type HotelStay struct {
 	GuestName string `json:"guest_name"`
 	// The number of guests, with the children.
 	Guests *int32 `json:"guests,omitempty"`
-	// Unique within the reservation.
+	// `sty_…`
 	ID string `json:"id"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
@@ -4124,6 +5418,155 @@ type HotelStayPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// A hotel without its settings.
+type HotelSummary struct {
+	// Whether it can be booked.
+	Active bool `json:"active"`
+	// The city, town or village.
+	City string `json:"city"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The currency of its prices (ISO 4217).
+	Currency string `json:"currency"`
+	// `htl_…`
+	ID string `json:"id"`
+	// Its name.
+	Name string `json:"name"`
+	// Its key in imports.
+	Reference string `json:"reference"`
+	// The IANA time zone of its dates.
+	TimeZone string `json:"time_zone"`
+	// When it or one of its room types, rate plans, extras or promotion codes was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
+}
+
+// One page of a list.
+type HotelSummaryPage struct {
+	// The items of this page.
+	Items []HotelSummary `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type HotelUpdate struct {
+	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+	// instead.
+	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
+	// The numbers of the journal's accounts, and the details for DATEV.
+	Accounting *Nullable[Accounting] `json:"accounting,omitempty"`
+	// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+	// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+	// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
+	AcknowledgedUncertified *[]FiscalFeature `json:"acknowledged_uncertified,omitempty"`
+	// Whether the hotel can be booked.
+	Active *bool `json:"active,omitempty"`
+	// Street and number, as far as known.
+	Address *string `json:"address,omitempty"`
+	// Identifiers such as `wifi` and `pool`, sorted.
+	Amenities *[]string `json:"amenities,omitempty"`
+	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+	// with other coordinates does not keep it.
+	ApproximatePosition *bool `json:"approximate_position,omitempty"`
+	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+	Articles *[]ArticleCreate `json:"articles,omitempty"`
+	// The cancellation policies that rate plans can choose by name.
+	CancellationPolicies *[]NamedCancellationRule `json:"cancellation_policies,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+	// nights.
+	CardIncidentalsMaxAmount *Nullable[int64] `json:"card_incidentals_max_amount,omitempty"`
+	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+	CashPayments *CashPayments `json:"cash_payments,omitempty"`
+	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+	// is not rounded.
+	CashStepAmount *Nullable[int64] `json:"cash_step_amount,omitempty"`
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on.
+	CheckInTime *string `json:"check_in_time,omitempty"`
+	// When check-out ends, in local time.
+	CheckOutTime *string `json:"check_out_time,omitempty"`
+	// The name of the city, town or village. Any place is accepted.
+	City *string `json:"city,omitempty"`
+	// The colour of its pages, mails and documents.
+	Colour *Nullable[string] `json:"colour,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country *string `json:"country,omitempty"`
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's actions.
+	DayEndTime *string `json:"day_end_time,omitempty"`
+	// Plain text.
+	Description *string `json:"description,omitempty"`
+	// The address for mails to the hotel.
+	Email *Nullable[string] `json:"email,omitempty"`
+	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+	EmergencyListTime *Nullable[string] `json:"emergency_list_time,omitempty"`
+	// The services that guests can add to a stay, and the compulsory charges.
+	Extras *[]ExtraCreate `json:"extras,omitempty"`
+	// The settings of the guest register.
+	GuestRegister *Nullable[RegisterSettings] `json:"guest_register,omitempty"`
+	// The settings for invoices. Issued invoices do not change with them.
+	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
+	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+	// default.
+	Language *Nullable[string] `json:"language,omitempty"`
+	// Degrees north.
+	Latitude *float64 `json:"latitude,omitempty"`
+	// Degrees east.
+	Longitude *float64 `json:"longitude,omitempty"`
+	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+	MailTexts *[]MailTexts `json:"mail_texts,omitempty"`
+	// The name that guests see.
+	Name *string `json:"name,omitempty"`
+	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+	// none.
+	PaymentMethods *[]NamedMethod `json:"payment_methods,omitempty"`
+	// The payment terms that rate plans can choose by name.
+	PaymentTerms *[]NamedPaymentRule `json:"payment_terms,omitempty"`
+	// The phone number for guests, with country code.
+	Phone *Nullable[string] `json:"phone,omitempty"`
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
+	Photos *[]string `json:"photos,omitempty"`
+	// The postcode. An import with another city does not keep it.
+	Postcode *Nullable[string] `json:"postcode,omitempty"`
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+	Promotions *[]Promotion `json:"promotions,omitempty"`
+	// The region or island, by which guests can search. An import with another city does not keep it.
+	Region *Nullable[string] `json:"region,omitempty"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+	Seasons *[]Season `json:"seasons,omitempty"`
+	// 0 (none) to 5.
+	Stars *int32 `json:"stars,omitempty"`
+	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+	// tax of an extra is added if the list lacks it.
+	Taxes *[]TaxRule `json:"taxes,omitempty"`
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
+	TimeZone *string `json:"time_zone,omitempty"`
+	// Taxes with an amount for each person and night.
+	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+	TransferDays *Nullable[int32] `json:"transfer_days,omitempty"`
+	// Its texts in other languages, with at most 100,000 characters together.
+	Translations *[]Translation `json:"translations,omitempty"`
+	// The VAT id, or another tax number, for invoices and receipts.
+	VatID *Nullable[string] `json:"vat_id,omitempty"`
+	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+	VatOnFees *bool `json:"vat_on_fees,omitempty"`
+}
+
+// A value that was accepted, but is probably wrong.
+type HotelWarning struct {
+	// Why the value is doubtful.
+	Detail string `json:"detail"`
+	// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+	Pointer string `json:"pointer"`
+}
+
 // A passport or a similar document.
 type IdentityDocument struct {
 	// The country that has issued it (ISO 3166-1 alpha-2).
@@ -4132,7 +5575,7 @@ type IdentityDocument struct {
 	IssuePlace string `json:"issue_place,omitempty"`
 	// The kind of an identity document.
 	Kind IdentityDocumentKind `json:"kind"`
-	// Its number. Without `desk:write` or `exports:read` at the property, or without a recent sign-in, it is read as
+	// Its number. Without `desk:write` or `exports:read` at the hotel, or without a recent sign-in, it is read as
 	// `***` and at most its last three characters. Sending that back keeps the stored number.
 	Number string `json:"number"`
 	// The serial number of a Spanish card (número de soporte). It is masked like `number`.
@@ -4176,32 +5619,32 @@ type ImportProblem struct {
 
 // The result of an item.
 type ImportResult struct {
-	// The property's id, if the item could be read.
+	// The hotel's id, if the item could be read.
 	HotelID string `json:"hotel_id,omitempty"`
 	// The number of the item, from 1: its position in the array, or its line.
 	Line int32 `json:"line"`
 	// Why it failed.
 	Problem *ImportProblem `json:"problem,omitempty"`
-	// The property's reference, if the item could be read.
+	// The hotel's reference, if the item could be read.
 	Reference string `json:"reference,omitempty"`
 	// The outcome.
 	Status ImportStatus `json:"status"`
 	// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
 	// none.
-	Warnings []PropertyWarning `json:"warnings,omitempty"`
+	Warnings []HotelWarning `json:"warnings,omitempty"`
 }
 
 // The results of all items.
 type ImportResults struct {
-	// How many properties were created.
+	// How many hotels were created.
 	Created int32 `json:"created"`
 	// How many items failed.
 	Failed int32 `json:"failed"`
 	// In the order of the request, without empty lines.
 	Items []ImportResult `json:"items"`
-	// How many properties were already as described.
+	// How many hotels were already as described.
 	Unchanged int32 `json:"unchanged"`
-	// How many properties were updated.
+	// How many hotels were updated.
 	Updated int32 `json:"updated"`
 }
 
@@ -4237,7 +5680,7 @@ const (
 	InexpressibleRuleKindCompulsoryCharges InexpressibleRuleKind = "compulsory_charges"
 )
 
-// An invitation to the staff of a property.
+// An invitation to the staff of a hotel.
 type Invitation struct {
 	// The email address
 	Email string `json:"email"`
@@ -4270,8 +5713,8 @@ type Invoice struct {
 	// The date by which it is to be paid.
 	DueOn string `json:"due_on"`
 	// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
-	FolioLines []int64 `json:"folio_lines"`
-	// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+	FolioLineNumbers []int64 `json:"folio_line_numbers"`
+	// Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
 	HasXml bool `json:"has_xml"`
 	// SHA-256 of its content with `previous_hash`, in hexadecimal.
 	Hash string `json:"hash"`
@@ -4286,7 +5729,7 @@ type Invoice struct {
 	Kind InvoiceKind `json:"kind"`
 	// Equal charges share a line.
 	Lines []InvoiceLine `json:"lines"`
-	// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+	// Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of
 	// their own, which begins with `TEST-`.
 	Number string `json:"number"`
 	// The part that is still to be paid.
@@ -4297,7 +5740,7 @@ type Invoice struct {
 	Payer Payer `json:"payer"`
 	// The payments that make up `paid`, by date.
 	Payments []InvoicePayment `json:"payments"`
-	// The `hash` of the property's previous document; zeros for the first.
+	// The `hash` of the hotel's previous document; zeros for the first.
 	PreviousHash string `json:"previous_hash"`
 	// The reservation; absent on the invoice of a company.
 	ReservationID string `json:"reservation_id,omitempty"`
@@ -4306,6 +5749,8 @@ type Invoice struct {
 	Rounding Balance `json:"rounding"`
 	// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
 	Simplified bool `json:"simplified"`
+	// Whether it is marked as a test. Tests have their own series of numbers.
+	Test bool `json:"test"`
 	// The sum of its charges on the folio.
 	Total Money `json:"total"`
 	// When it was issued or imported, or last changed.
@@ -4331,18 +5776,33 @@ type InvoiceCreate struct {
 	// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
 	// erasure.
 	Buyer *Buyer `json:"buyer,omitempty"`
-	// The language of the document, a tag of BCP 47; by default the guest's.
+	// The language of the document, such as `de` or `pt-PT`; by default the guest's.
 	Language string `json:"language,omitempty"`
 	// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
-	Lines []int64 `json:"lines,omitempty"`
-	// The part of its total that is paid already. By default its nights are paid as far as the stay is.
-	Paid *Money `json:"paid,omitempty"`
-	// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The
-	// charges of a company are invoiced on its account.
+	LineNumbers []int32 `json:"line_numbers,omitempty"`
+	// The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker.
+	// The charges of a company are invoiced on its account.
 	Payer *Payer `json:"payer,omitempty"`
-	// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
-	// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+	// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With
+	// 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
+	// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+	// is.
+	PrepaidAmount *int64 `json:"prepaid_amount,omitempty"`
+}
+
+// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+type InvoiceDetail string
+
+const (
+	InvoiceDetailHotelVatId   InvoiceDetail = "hotel_vat_id"
+	InvoiceDetailBuyerAddress InvoiceDetail = "buyer_address"
+)
+
+// The object after the event.
+type InvoiceEventData struct {
+	// An invoice or a credit note, without its buyer and its lines.
+	Object EventInvoice `json:"object"`
 }
 
 // The kind of a document.
@@ -4359,22 +5819,22 @@ type InvoiceLine struct {
 	Description string `json:"description"`
 	// The date of the first charge.
 	From string `json:"from"`
+	// With `levy_name`: `sales`, `service_charge` or `tourist`.
+	LevyKind string `json:"levy_kind,omitempty"`
+	// If the line itself is a service charge or a tax other than VAT: its name.
+	LevyName string `json:"levy_name,omitempty"`
+	// With `levy_name`: its rate. Absent for a tax with an amount for each person and night.
+	LevyPercent *float64 `json:"levy_percent,omitempty"`
 	// In minor units; negative for a discount or a reversal.
 	NetAmount int64 `json:"net_amount"`
-	// The rate of VAT; absent if it is not subject to VAT.
-	Percent *float64 `json:"percent,omitempty"`
 	// The number of nights or items.
 	Quantity int32 `json:"quantity"`
 	// The reservation, on the invoice of a company.
 	ReservationID string `json:"reservation_id,omitempty"`
-	// With `tax_name`: `sales`, `service_charge` or `tourist`.
-	TaxKind string `json:"tax_kind,omitempty"`
-	// If the line is a service charge or a tax other than VAT: its name.
-	TaxName string `json:"tax_name,omitempty"`
-	// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
-	TaxPercent *float64 `json:"tax_percent,omitempty"`
 	// The date of the last charge; for nights, the morning after the last.
 	To string `json:"to"`
+	// The rate of VAT; absent if it is not subject to VAT.
+	VatPercent *float64 `json:"vat_percent,omitempty"`
 }
 
 // One page of a list.
@@ -4395,7 +5855,7 @@ type InvoicePayment struct {
 	// The date of its posting.
 	Date string `json:"date"`
 	// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-	PaidBy string `json:"paid_by"`
+	PaymentMethod string `json:"payment_method"`
 }
 
 // An invoice or a credit note in an export.
@@ -4431,7 +5891,7 @@ type InvoiceVat struct {
 	NetAmount int64 `json:"net_amount"`
 	// The rate; absent for amounts that are not subject to VAT.
 	Percent *float64 `json:"percent,omitempty"`
-	// The property's name for it; absent without a rate.
+	// The hotel's name for it; absent without a rate.
 	TaxName string `json:"tax_name,omitempty"`
 }
 
@@ -4440,7 +5900,7 @@ type Invoicing struct {
 	// The bank of that account.
 	Bic string `json:"bic,omitempty"`
 	// Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is
-	// true without an entry in the property's `acknowledged_uncertified`.
+	// true without an entry in the hotel's `acknowledged_uncertified`.
 	Disabled *bool `json:"disabled,omitempty"`
 	// The number of the first invoice, to continue the series of an earlier system; 1 by default.
 	FirstNumber *int32 `json:"first_number,omitempty"`
@@ -4488,20 +5948,11 @@ type JournalEntryPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// A file format of the journal.
-type JournalFormat string
-
-const (
-	JournalFormatCsv       JournalFormat = "csv"
-	JournalFormatBeancount JournalFormat = "beancount"
-	JournalFormatDatev     JournalFormat = "datev"
-)
-
 // An amount on an account: one side of an entry, or a balance.
 type JournalPosting struct {
 	// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
 	Account string `json:"account"`
-	// By the property's present `accounting`.
+	// By the hotel's present `accounting`.
 	AccountNumber string `json:"account_number,omitempty"`
 	// In minor units. Debits are positive, and credits negative.
 	Amount int64 `json:"amount"`
@@ -4523,13 +5974,13 @@ const (
 // A completed upgrade.
 type LastUpgrade struct {
 	// The full backup that was made before it: its path on a single machine, its id in a cluster
-	Backup string `json:"backup,omitempty"`
+	BackupName string `json:"backup_name,omitempty"`
 	// When it was completed
 	CompletedAt time.Time `json:"completed_at"`
 	// The release before it
 	FromRelease string `json:"from_release"`
 	// Its steps, one line each
-	Steps []string `json:"steps"`
+	StepDescriptions []string `json:"step_descriptions"`
 	// The release after it
 	ToRelease string `json:"to_release"`
 }
@@ -4538,7 +5989,7 @@ type LastUpgrade struct {
 type LedgerBalance struct {
 	// Its parts. A deposit has one for each rate of VAT.
 	Accounts []JournalPosting `json:"accounts"`
-	// Positive if it is owed to the property. A deposit is negative.
+	// Positive if it is owed to the hotel. A deposit is negative.
 	Balance Balance `json:"balance"`
 	// In the ledger `companies`, which includes portals and agents.
 	CompanyID string `json:"company_id,omitempty"`
@@ -4602,8 +6053,8 @@ type LostPeriod struct {
 	UnreadPortals []string `json:"unread_portals"`
 }
 
-// The property's own texts for emails to guests, in one language. Without a text in their language, guests get
-// the English one, else the one in the property's language.
+// The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the
+// English one, else the one in the hotel's language.
 type MailTexts struct {
 	// Plain text for the email on the day after departure.
 	AfterDeparture string `json:"after_departure,omitempty"`
@@ -4618,6 +6069,19 @@ type MailTexts struct {
 	// Plain text for the confirmation.
 	OnConfirmation string `json:"on_confirmation,omitempty"`
 }
+
+// The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out`
+// goes to the safe or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count`
+// states the cash in the drawer.
+type ManualCashKind string
+
+const (
+	ManualCashKindCashIn    ManualCashKind = "cash_in"
+	ManualCashKindCashOut   ManualCashKind = "cash_out"
+	ManualCashKindPayout    ManualCashKind = "payout"
+	ManualCashKindTipPayout ManualCashKind = "tip_payout"
+	ManualCashKindCount     ManualCashKind = "count"
+)
 
 // The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
 // drinks.
@@ -4640,6 +6104,62 @@ const (
 	MethodKindCash     MethodKind = "cash"
 	MethodKindVoucher  MethodKind = "voucher"
 )
+
+// The minibar of a room.
+type Minibar struct {
+	// The articles that can be posted.
+	Articles []MinibarArticle `json:"articles"`
+	// Those that can be charged: of guests who are in the room, or have left it today. The earliest is first.
+	Stays []MinibarStay `json:"stays"`
+}
+
+// An article with a price.
+type MinibarArticle struct {
+	// Its price in minor units.
+	Amount int64 `json:"amount"`
+	// The currency of `amount` (ISO 4217).
+	Currency string `json:"currency"`
+	// The article.
+	ExtraID string `json:"extra_id"`
+	// Its name.
+	Name string `json:"name"`
+}
+
+// An article on a folio.
+type MinibarLine struct {
+	// Its line on the folio.
+	LineNumber int32 `json:"line_number"`
+	// The name of the article.
+	Name string `json:"name"`
+	// How many of it.
+	Quantity int32 `json:"quantity"`
+	// Whether you have posted it, and it is neither paid nor invoiced.
+	Reversible bool `json:"reversible"`
+}
+
+// The articles that guests have taken from a minibar.
+type MinibarPosting struct {
+	// Of the minibar's `articles`.
+	Articles []ConsumedArticle `json:"articles"`
+	// That of one of the minibar's `stays`, so that the next guests are never charged in its place.
+	FirstNight string `json:"first_night"`
+}
+
+// The stay to which an article was posted by mistake.
+type MinibarReversal struct {
+	// That of one of the minibar's `stays`.
+	FirstNight string `json:"first_night"`
+}
+
+// A stay as housekeeping sees it.
+type MinibarStay struct {
+	// Whether its guests have left the room.
+	Departed bool `json:"departed"`
+	// Its first night in the room.
+	FirstNight string `json:"first_night"`
+	// The articles that anybody has posted to it today.
+	Lines []MinibarLine `json:"lines"`
+}
 
 // An amount of money.
 type Money struct {
@@ -4666,11 +6186,11 @@ const (
 type NamedCancellationRule struct {
 	// The terms.
 	Cancellation CancellationRule `json:"cancellation"`
-	// Unique within the property. Guests do not see it.
+	// Unique within the hotel. Guests do not see it.
 	Name string `json:"name"`
 }
 
-// A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+// A payment method that the hotel takes beside `cash`, `card_terminal` and `bank_transfer`.
 type NamedMethod struct {
 	// Whether staff can choose it.
 	Active *bool `json:"active,omitempty"`
@@ -4685,7 +6205,7 @@ type NamedMethod struct {
 
 // Payment terms that rate plans choose by their name.
 type NamedPaymentRule struct {
-	// Unique within the property. Guests do not see it.
+	// Unique within the hotel. Guests do not see it.
 	Name string `json:"name"`
 	// The terms.
 	Payment PaymentRule `json:"payment"`
@@ -4760,8 +6280,8 @@ type NightPrice struct {
 
 // A price of a rate plan.
 type NightPriceUpdate struct {
-	// The price of a room for a night, in minor units; null: the seasonal price again.
-	Amount *int64 `json:"amount,omitempty"`
+	// The price of a room for a night, in minor units; null: the seasonal price again; absent: unchanged.
+	Amount *Nullable[int64] `json:"amount,omitempty"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
 }
@@ -4816,9 +6336,9 @@ type NodeLoad struct {
 	// CPU use of its process, in cores
 	CpuCores float64 `json:"cpu_cores"`
 	// Number of groups that it leads
-	Leaders int32 `json:"leaders"`
+	LeaderCount int32 `json:"leader_count"`
 	// Number of replicas
-	Replicas int32 `json:"replicas"`
+	ReplicaCount int32 `json:"replica_count"`
 }
 
 // The program that a node runs, or ran last.
@@ -4887,7 +6407,7 @@ type OAuthClient struct {
 	// Grant types that the client can use.
 	GrantTypes []GrantType `json:"grant_types"`
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
-	Hotels []string `json:"hotels"`
+	HotelIds []string `json:"hotel_ids"`
 	// The client type.
 	Kind OAuthClientKind `json:"kind"`
 	// The name on the consent page.
@@ -4910,7 +6430,7 @@ type OAuthClientCreate struct {
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
 	// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
 	// sign in to it keep their roles at these hotels only.
-	Hotels []string `json:"hotels,omitempty"`
+	HotelIds []string `json:"hotel_ids,omitempty"`
 	// The default is `confidential`.
 	Kind OAuthClientKind `json:"kind,omitempty"`
 	// The name on the consent page.
@@ -4952,9 +6472,8 @@ type OAuthClientPage struct {
 
 // A rotation of a client's secret.
 type OAuthClientRotateSecret struct {
-	// How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day).
-	// Use 0 if the previous secret may be known to others.
-	OverlapSecs *int32 `json:"overlap_secs,omitempty"`
+	// How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
+	OverlapSeconds *int32 `json:"overlap_seconds,omitempty"`
 }
 
 // Changes. Absent members are unchanged.
@@ -4965,7 +6484,7 @@ type OAuthClientUpdate struct {
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
 	// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
 	// sign in to it keep their roles at these hotels only.
-	Hotels *[]string `json:"hotels,omitempty"`
+	HotelIds *[]string `json:"hotel_ids,omitempty"`
 	// The name on the consent page.
 	Name *string `json:"name,omitempty"`
 	// Redirect URIs, compared exactly.
@@ -5072,12 +6591,12 @@ type OfferPayment struct {
 	ByTransfer *bool `json:"by_transfer,omitempty"`
 	// What confirms the booking; for different rooms, the most that one of them asks for.
 	Due PaymentDue `json:"due"`
+	// The amount that confirms the booking.
+	DueNow Money `json:"due_now"`
 	// The later charges of the saved card. Omitted if there are none.
 	Later []ScheduledCharge `json:"later,omitempty"`
-	// The amount that confirms the booking.
-	Now Money `json:"now"`
-	// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the
-	// hold with `by_transfer`.
+	// Present if `due_now` can be paid by bank transfer instead, within so many days and before the arrival: confirm
+	// the hold with `by_transfer`.
 	TransferDays *int32 `json:"transfer_days,omitempty"`
 }
 
@@ -5103,7 +6622,13 @@ type OpenAmounts struct {
 	OverdueUpTo90Days Money `json:"overdue_up_to_90_days"`
 }
 
-// A record of a property, in the form that an import takes over.
+// Another end of an option.
+type OptionExtend struct {
+	// Its last day, from today to the check-in date.
+	OptionUntil string `json:"option_until"`
+}
+
+// A record of a hotel, in the form that an import takes over.
 type OriginalRecord struct {
 	// The kind of a record in an export. A `reservation` can be an open option.
 	Kind OriginalRecordKind `json:"kind"`
@@ -5240,6 +6765,14 @@ type ParkedRowRelease struct {
 	Action ReleaseAction `json:"action"`
 }
 
+// A new password.
+type PasswordChange struct {
+	// The new password, 10 to 128 characters
+	NewPassword string `json:"new_password"`
+	// The current password
+	Password string `json:"password"`
+}
+
 // A new password, authorized by a link from a mail.
 type PasswordResetConfirm struct {
 	// 10 to 128 characters
@@ -5254,21 +6787,13 @@ type PasswordResetCreate struct {
 	Email string `json:"email"`
 }
 
-// A new password.
-type PasswordUpdate struct {
-	// The current password
-	Current string `json:"current"`
-	// The new password, 10 to 128 characters
-	New string `json:"new"`
-}
-
 // Who pays.
 type Payer struct {
 	// Of a `company`.
 	CompanyID string `json:"company_id,omitempty"`
 	// The lines of a `company` go to its account, and are no part of the reservation's balance.
 	Kind PayerKind `json:"kind"`
-	// Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+	// Of a `guest`: the stay.
 	StayID string `json:"stay_id,omitempty"`
 }
 
@@ -5283,16 +6808,16 @@ const (
 
 // A payment.
 type Payment struct {
-	// The amount; 0 for a payment that only saves a card. Absent until it is known.
-	Amount *Money `json:"amount,omitempty"`
+	// In minor units; 0 for a payment that only saves a card. Absent until it is known.
+	Amount *int64 `json:"amount,omitempty"`
 	// Why staff has to act; empty if nothing is to be done.
 	Attention []PaymentAttention `json:"attention"`
 	// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
 	BankReference string `json:"bank_reference,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
-	// The receipts of the refunds, in the order of their numbers.
-	CreditNotes []CreditNote `json:"credit_notes"`
+	// The currency of `amount` (ISO 4217), such as `EUR`.
+	Currency string `json:"currency,omitempty"`
 	// The chargebacks and inquiries of the cardholder, the oldest first.
 	Disputes []Dispute `json:"disputes"`
 	// Why it failed.
@@ -5303,19 +6828,21 @@ type Payment struct {
 	ID string `json:"id"`
 	// The invoice that it was recorded for.
 	InvoiceID string `json:"invoice_id,omitempty"`
-	// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
-	// property's `payment_methods`.
-	Method string `json:"method"`
-	// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
-	// erasure.
-	MethodName string `json:"method_name,omitempty"`
 	// The action that the guest has to take, while `requires_action`.
 	NextAction *NextAction `json:"next_action,omitempty"`
 	// The payer that it was made for, if it names one.
 	Payer *Payer `json:"payer,omitempty"`
+	// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
+	// hotel's `payment_methods`.
+	PaymentMethod string `json:"payment_method"`
+	// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
+	// erasure.
+	PaymentMethodName string `json:"payment_method_name,omitempty"`
 	// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
 	// or recovery a new series begins: `R-20270601093000-000001`.
 	ReceiptNumber string `json:"receipt_number,omitempty"`
+	// The receipts of the refunds, in the order of their numbers.
+	RefundReceipts []RefundReceipt `json:"refund_receipts"`
 	// The refunded amount; absent if nothing was refunded.
 	Refunded *Money `json:"refunded,omitempty"`
 	// In the order of their creation.
@@ -5333,6 +6860,8 @@ type Payment struct {
 	Test *bool `json:"test,omitempty"`
 	// The history.
 	Timeline []TimelineEntry `json:"timeline"`
+	// When it or one of its refunds was last changed.
+	UpdatedAt time.Time `json:"updated_at"`
 	// The day on which the money arrived, if staff has entered one.
 	ValueDate string `json:"value_date,omitempty"`
 	// Why it was voided, for staff. Absent after an erasure.
@@ -5350,10 +6879,10 @@ const (
 
 // A payment to start.
 type PaymentCreate struct {
-	// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-	// are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
-	// paid in full. Staff can enter any amount above 0.
-	Amount *Money `json:"amount,omitempty"`
+	// A part of the balance of a confirmed reservation, in minor units of its currency. By default all that is due;
+	// taxes that are paid at the hotel are part of that only for the methods of staff. By card, a hold and a change
+	// that waits for its payment are paid in full. Staff can enter any amount above 0.
+	Amount *int64 `json:"amount,omitempty"`
 	// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
 	// document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
 	// part, unless it is a bank transfer of exactly an invoice's open amount.
@@ -5385,6 +6914,12 @@ const (
 	PaymentDueAtHotel   PaymentDue = "at_hotel"
 )
 
+// The object after the event.
+type PaymentEventData struct {
+	// A payment.
+	Object EventPayment `json:"object"`
+}
+
 // Why a payment failed.
 type PaymentFailure struct {
 	// A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
@@ -5393,19 +6928,19 @@ type PaymentFailure struct {
 
 // A payment link to mail.
 type PaymentLinkCreate struct {
-	// By default the amount that was requested before, or the unpaid deposit, or else all that is due without
-	// `taxes_at_hotel`.
-	Amount *Money `json:"amount,omitempty"`
+	// In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is
+	// due without `taxes_at_hotel`.
+	Amount *int64 `json:"amount,omitempty"`
 }
 
-// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+// How a guest for whom staff books pays.
 type PaymentMode string
 
 const (
-	PaymentModeSandbox PaymentMode = "sandbox"
-	PaymentModeTest    PaymentMode = "test"
-	PaymentModeLive    PaymentMode = "live"
-	PaymentModeNone    PaymentMode = "none"
+	PaymentModeCard    PaymentMode = "card"
+	PaymentModeAtHotel PaymentMode = "at_hotel"
+	PaymentModeLink    PaymentMode = "link"
+	PaymentModeDeposit PaymentMode = "deposit"
 )
 
 // One page of a list.
@@ -5421,10 +6956,12 @@ type PaymentPage struct {
 
 // An amount that the guest was asked to pay.
 type PaymentRequest struct {
-	// The part that is still unpaid.
-	Amount Money `json:"amount"`
+	// The part that is still unpaid, in minor units.
+	Amount int64 `json:"amount"`
 	// When the link was mailed.
 	At time.Time `json:"at"`
+	// The currency code (ISO 4217).
+	Currency string `json:"currency"`
 	// Why it was mailed.
 	Reason PaymentRequestReason `json:"reason"`
 }
@@ -5448,14 +6985,14 @@ type PaymentRule struct {
 	ChargeDaysBefore *int32 `json:"charge_days_before,omitempty"`
 	// The payment that is due when booking.
 	Due PaymentDue `json:"due"`
-	// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
-	Percent *int32 `json:"percent,omitempty"`
+	// The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+	Percent *float64 `json:"percent,omitempty"`
 }
 
 // The settings for a card form of your own.
 type PaymentSettings struct {
 	// The bank. Money moves in the mode `live` only.
-	Mode PaymentMode `json:"mode"`
+	Mode PaymentsPaymentMode `json:"mode"`
 	// The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It
 	// is no secret.
 	PublishableKey string `json:"publishable_key,omitempty"`
@@ -5482,6 +7019,16 @@ type PaymentVoid struct {
 	// The reason, for staff.
 	Reason string `json:"reason"`
 }
+
+// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+type PaymentsPaymentMode string
+
+const (
+	PaymentsPaymentModeSandbox PaymentsPaymentMode = "sandbox"
+	PaymentsPaymentModeTest    PaymentsPaymentMode = "test"
+	PaymentsPaymentModeLive    PaymentsPaymentMode = "live"
+	PaymentsPaymentModeNone    PaymentsPaymentMode = "none"
+)
 
 // The figures of a date. Revenue is without taxes, and after discounts.
 type PerformanceDay struct {
@@ -5577,6 +7124,19 @@ type PostalAddress struct {
 	Postcode string `json:"postcode,omitempty"`
 }
 
+// A price that staff has agreed with the guest.
+type PriceAgreement struct {
+	// In minor units, with the taxes that are part of the total. Extras are added to it.
+	Amount int64 `json:"amount"`
+	// A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are
+	// booked.
+	Offer string `json:"offer,omitempty"`
+	// What `amount` is for.
+	Per AgreedPriceUnit `json:"per"`
+	// Of a reservation with several rooms: the only one whose price changes.
+	StayID string `json:"stay_id,omitempty"`
+}
+
 // A part of the price of a night.
 type PricePart string
 
@@ -5590,7 +7150,7 @@ const (
 // The result of an erasure.
 type PrivacyErasure struct {
 	// Whether an account was closed
-	Account bool `json:"account"`
+	AccountClosed bool `json:"account_closed"`
 	// The number of guest records that were removed
 	GuestRecordCount int64 `json:"guest_record_count"`
 	// The data that stays
@@ -5607,17 +7167,15 @@ type PrivacyErasure struct {
 
 // The personal data of one person.
 type PrivacyExport struct {
-	// The account with this address. Absent for the managers of hotels
-	Account *ExportedAccount `json:"account,omitempty"`
 	// The bookings from portals that wait for a hotel's staff
 	ChannelMessages []ExportedMessage `json:"channel_messages"`
 	// The enquiries that hotels have not answered
 	Enquiries []ExportedEnquiry `json:"enquiries"`
 	// The reservations in which another address has replaced this one
 	FormerReservationIds []string `json:"former_reservation_ids"`
-	// The person's records at properties
+	// The person's records at hotels
 	GuestRecords []ExportedGuest `json:"guest_records"`
-	// The properties to whose staff the address is invited
+	// The hotels to whose staff the address is invited
 	InvitedHotelIds []string `json:"invited_hotel_ids"`
 	// Whether an account has requested the address as its new one
 	IsPendingAddress bool `json:"is_pending_address"`
@@ -5629,6 +7187,8 @@ type PrivacyExport struct {
 	Reservations []ExportedReservation `json:"reservations"`
 	// The reviews of the stays
 	Reviews []Review `json:"reviews"`
+	// The account with this address. Absent for the managers of hotels
+	User *ExportedAccount `json:"user,omitempty"`
 }
 
 // Data that an erasure leaves.
@@ -5665,7 +7225,7 @@ type PrivacyRequest struct {
 	All *bool `json:"all,omitempty"`
 	// The email address, regardless of case
 	Email string `json:"email,omitempty"`
-	// The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+	// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's
 	// rooms in those of others, but no account. Or the id of a person in the guest register, from `listGuests` with
 	// `in_register`
 	GuestID string `json:"guest_id,omitempty"`
@@ -5846,736 +7406,6 @@ type PromotionUpdate struct {
 	Weekdays *[]Weekday `json:"weekdays,omitempty"`
 }
 
-// A property.
-type Property struct {
-	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-	// instead.
-	AbsorbsTaxChanges bool `json:"absorbs_tax_changes"`
-	// The numbers of the journal's accounts, and the details for DATEV.
-	Accounting Accounting `json:"accounting"`
-	// The features that the property may use although its country requires a certified system, which Auberge is not.
-	// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-	// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-	// empty.
-	AcknowledgedUncertified []FiscalFeature `json:"acknowledged_uncertified,omitempty"`
-	// Whether the hotel can be booked.
-	Active bool `json:"active"`
-	// Street and number, as far as known.
-	Address string `json:"address"`
-	// Identifiers such as `wifi` and `pool`, sorted.
-	Amenities []string `json:"amenities"`
-	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-	// with other coordinates does not keep it.
-	ApproximatePosition bool `json:"approximate_position"`
-	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-	Articles []Article `json:"articles,omitempty"`
-	// The cancellation policies that rate plans can choose by name.
-	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies"`
-	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-	// nights.
-	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
-	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
-	CashPayments CashPayments `json:"cash_payments"`
-	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-	// is not rounded.
-	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
-	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-	// recorded from it on.
-	CheckInTime string `json:"check_in_time"`
-	// When check-out ends, in local time.
-	CheckOutTime string `json:"check_out_time"`
-	// The name of the city, town or village. Any place is accepted.
-	City string `json:"city"`
-	// The colour of its pages, mails and documents.
-	Colour string `json:"colour,omitempty"`
-	// ISO 3166-1 alpha-2.
-	Country string `json:"country"`
-	// The currency of all its prices (ISO 4217).
-	Currency string `json:"currency"`
-	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-	// the day's actions.
-	DayEndTime string `json:"day_end_time"`
-	// Plain text.
-	Description string `json:"description"`
-	// The address for mails to the hotel.
-	Email string `json:"email,omitempty"`
-	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-	EmergencyListTime string `json:"emergency_list_time,omitempty"`
-	// The services that guests can add to a stay, and the compulsory charges.
-	Extras []Extra `json:"extras"`
-	// The settings of the guest register.
-	GuestRegister RegisterSettings `json:"guest_register"`
-	// Its id, which follows from the reference.
-	ID string `json:"id"`
-	// The settings for invoices. Issued invoices do not change with them.
-	Invoicing Invoicing `json:"invoicing"`
-	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-	// default.
-	Language string `json:"language,omitempty"`
-	// Degrees north.
-	Latitude float64 `json:"latitude"`
-	// Degrees east.
-	Longitude float64 `json:"longitude"`
-	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-	MailTexts []MailTexts `json:"mail_texts,omitempty"`
-	// The name that guests see.
-	Name string `json:"name"`
-	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-	// none.
-	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
-	// The payment terms that rate plans can choose by name.
-	PaymentTerms []NamedPaymentRule `json:"payment_terms"`
-	// The phone number for guests, with country code.
-	Phone string `json:"phone,omitempty"`
-	// HTTPS URLs of photos. Without photos, pages show a generated picture.
-	Photos []string `json:"photos"`
-	// The postcode. An import with another city does not keep it.
-	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-	Promotions []Promotion `json:"promotions,omitempty"`
-	// The rating by guests, 0 to 10; 0 without a rating.
-	Rating float64 `json:"rating"`
-	// Your own reference of the property.
-	Reference string `json:"reference"`
-	// The region or island, by which guests can search. An import with another city does not keep it.
-	Region string `json:"region,omitempty"`
-	// The room types.
-	RoomTypes []PropertyRoomType `json:"room_types"`
-	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-	Seasons []Season `json:"seasons"`
-	// 0 (none) to 5.
-	Stars int32 `json:"stars"`
-	// Only in the response to a change with `dry_run`.
-	TaxChange *TaxChangePreview `json:"tax_change,omitempty"`
-	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-	// tax of an extra is added if the list lacks it.
-	Taxes []TaxRule `json:"taxes"`
-	// IANA name. All local dates and deadlines of the hotel are in this time zone.
-	TimeZone string `json:"time_zone"`
-	// Taxes with an amount for each person and night.
-	TouristTaxes []TouristTax `json:"tourist_taxes"`
-	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
-	TransferDays *int32 `json:"transfer_days,omitempty"`
-	// Its texts in other languages, with at most 100,000 characters together.
-	Translations []Translation `json:"translations"`
-	// When it was last changed.
-	UpdatedAt time.Time `json:"updated_at"`
-	// The VAT id, or another tax number, for invoices and receipts.
-	VatID string `json:"vat_id,omitempty"`
-	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
-	VatOnFees bool `json:"vat_on_fees"`
-	// Values of the location that do not fit the coordinates. Omitted if there are none.
-	Warnings []PropertyWarning `json:"warnings,omitempty"`
-}
-
-// Changes to the calendars of a property: at most 5,000 updates.
-type PropertyCalendarUpdate struct {
-	// The room types that change.
-	RoomTypes []RoomTypeCalendarUpdate `json:"room_types"`
-}
-
-// A property, with the members of an import line.
-type PropertyCreate struct {
-	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-	// instead. An import that lacks it keeps the stored value.
-	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
-	// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
-	// value.
-	Accounting *Accounting `json:"accounting,omitempty"`
-	// The features that the property may use although its country requires a certified system, which Auberge is not.
-	// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-	// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-	// empty. An import that lacks it keeps the stored value.
-	AcknowledgedUncertified []FiscalFeature `json:"acknowledged_uncertified,omitempty"`
-	// Whether the hotel can be booked.
-	Active *bool `json:"active,omitempty"`
-	// Street and number, as far as known.
-	Address string `json:"address,omitempty"`
-	// Identifiers such as `wifi` and `pool`, sorted.
-	Amenities []string `json:"amenities,omitempty"`
-	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-	// with other coordinates does not keep it. An import that lacks it keeps the stored value.
-	ApproximatePosition *bool `json:"approximate_position,omitempty"`
-	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
-	// import that lacks it keeps the stored value.
-	Articles []ArticleCreate `json:"articles,omitempty"`
-	// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
-	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies,omitempty"`
-	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-	// nights. An import that lacks it keeps the stored value.
-	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
-	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An
-	// import that lacks it keeps the stored value.
-	CashPayments CashPayments `json:"cash_payments,omitempty"`
-	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-	// is not rounded. An import that lacks it keeps the stored value.
-	CashStepAmount *int64 `json:"cash_step_amount,omitempty"`
-	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-	// recorded from it on. An import that lacks it keeps the stored value.
-	CheckInTime string `json:"check_in_time,omitempty"`
-	// When check-out ends, in local time. An import that lacks it keeps the stored value.
-	CheckOutTime string `json:"check_out_time,omitempty"`
-	// The name of the city, town or village. Any place is accepted.
-	City string `json:"city"`
-	// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
-	Colour string `json:"colour,omitempty"`
-	// ISO 3166-1 alpha-2.
-	Country string `json:"country"`
-	// The currency of all its prices (ISO 4217).
-	Currency string `json:"currency"`
-	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-	// the day's actions. An import that lacks it keeps the stored value.
-	DayEndTime string `json:"day_end_time,omitempty"`
-	// Plain text.
-	Description string `json:"description,omitempty"`
-	// The address for mails to the hotel.
-	Email string `json:"email,omitempty"`
-	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that
-	// lacks it keeps the stored value.
-	EmergencyListTime string `json:"emergency_list_time,omitempty"`
-	// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
-	// stored value.
-	Extras []ExtraCreate `json:"extras,omitempty"`
-	// The settings of the guest register. An import that lacks it keeps the stored value.
-	GuestRegister *RegisterSettings `json:"guest_register,omitempty"`
-	// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
-	// value.
-	Invoicing *Invoicing `json:"invoicing,omitempty"`
-	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-	// default. An import that lacks it keeps the stored value.
-	Language string `json:"language,omitempty"`
-	// Degrees north.
-	Latitude float64 `json:"latitude"`
-	// Degrees east.
-	Longitude float64 `json:"longitude"`
-	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-	// An import that lacks it keeps the stored value.
-	MailTexts []MailTexts `json:"mail_texts,omitempty"`
-	// The name that guests see.
-	Name string `json:"name"`
-	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-	// none. An import that lacks it keeps the stored value.
-	PaymentMethods []NamedMethod `json:"payment_methods,omitempty"`
-	// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
-	PaymentTerms []NamedPaymentRule `json:"payment_terms,omitempty"`
-	// The phone number for guests, with country code. An import that lacks it keeps the stored value.
-	Phone string `json:"phone,omitempty"`
-	// HTTPS URLs of photos. Without photos, pages show a generated picture.
-	Photos []string `json:"photos,omitempty"`
-	// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
-	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
-	// it keeps the stored value.
-	Promotions []Promotion `json:"promotions,omitempty"`
-	// The rating by guests, 0 to 10; 0 without a rating.
-	Rating *float64 `json:"rating,omitempty"`
-	// Your own reference of the property.
-	Reference string `json:"reference"`
-	// The region or island, by which guests can search. An import with another city does not keep it. An import that
-	// lacks it keeps the stored value.
-	Region string `json:"region,omitempty"`
-	// The room types.
-	RoomTypes []PropertyRoomTypeCreate `json:"room_types"`
-	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
-	// import that lacks it keeps the stored value.
-	Seasons []Season `json:"seasons,omitempty"`
-	// 0 (none) to 5.
-	Stars *int32 `json:"stars,omitempty"`
-	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-	// tax of an extra is added if the list lacks it.
-	Taxes []TaxRule `json:"taxes,omitempty"`
-	// IANA name. All local dates and deadlines of the hotel are in this time zone.
-	TimeZone string `json:"time_zone"`
-	// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
-	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
-	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
-	// keeps the stored value.
-	TransferDays *int32 `json:"transfer_days,omitempty"`
-	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
-	// stored value.
-	Translations []Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
-	VatID string `json:"vat_id,omitempty"`
-	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
-	// import that lacks it keeps the stored value.
-	VatOnFees *bool `json:"vat_on_fees,omitempty"`
-}
-
-// One page of a list.
-type PropertyPage struct {
-	// The items of this page.
-	Items []Property `json:"items"`
-	// The cursor of the next page; null after the last page.
-	NextCursor *string `json:"next_cursor"`
-	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-	// again later, from the first page.
-	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// A photo that staff has uploaded.
-type PropertyPhoto struct {
-	// A description of the photo, for guests who cannot see it.
-	AltText string `json:"alt_text"`
-	// The height of the largest file, in pixels.
-	Height int32 `json:"height"`
-	// Its id.
-	ID string `json:"id"`
-	// Whether it is the logo of the property.
-	Logo bool `json:"logo"`
-	// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
-	// the smallest file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
-	Path string `json:"path"`
-	// The room type that it shows. Omitted for a photo of the property as a whole.
-	RoomTypeID string `json:"room_type_id,omitempty"`
-	// The width of the largest file, in pixels.
-	Width int32 `json:"width"`
-}
-
-// A photo to add.
-type PropertyPhotoCreate struct {
-	// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-	AltText string `json:"alt_text,omitempty"`
-	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
-	// baseline JPEG can have 210 megapixels, and other files 50.
-	Image string `json:"image"`
-	// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
-	// pixels.
-	Logo *bool `json:"logo,omitempty"`
-	// The room type that it shows. Without it, it shows the property as a whole.
-	RoomTypeID string `json:"room_type_id,omitempty"`
-}
-
-// One page of a list.
-type PropertyPhotoPage struct {
-	// The items of this page.
-	Items []PropertyPhoto `json:"items"`
-	// The cursor of the next page; null after the last page.
-	NextCursor *string `json:"next_cursor"`
-	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-	// again later, from the first page.
-	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// Changes to a photo. Absent fields are unchanged.
-type PropertyPhotoUpdate struct {
-	// A description of the photo, for guests who cannot see it.
-	AltText *string `json:"alt_text,omitempty"`
-	// The place among the photos of the property, from 1. Lists show the first photo.
-	Position *int32 `json:"position,omitempty"`
-	// The room type that it shows; null for the property as a whole.
-	RoomTypeID *Nullable[string] `json:"room_type_id,omitempty"`
-}
-
-// A rate plan. In a request, it updates the one with its reference, else with its name.
-type PropertyRatePlan struct {
-	// Whether it is sold.
-	Active bool `json:"active"`
-	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-	// numbers pay `amount`, but never less than fewer adults.
-	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-	// base.
-	Amount int64 `json:"amount"`
-	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-	Cancellation CancellationRule `json:"cancellation"`
-	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-	CancellationPolicy string `json:"cancellation_policy,omitempty"`
-	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-	// applies.
-	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
-	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-	// seasonal prices.
-	DerivedFrom *Derivation `json:"derived_from,omitempty"`
-	// Whether promotion codes do not lower its prices. Absent: they do.
-	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
-	// Its id. It is derived at creation from the reference or the name, and does not change with them.
-	ID string `json:"id"`
-	// The most days from booking to arrival.
-	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-	// on it.
-	MealAmount *int64 `json:"meal_amount,omitempty"`
-	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-	MealPlan MealPlan `json:"meal_plan,omitempty"`
-	// The fewest days from booking to arrival.
-	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
-	// The name that guests see; unique within the room type.
-	Name string `json:"name"`
-	// Whether only the companies and blocks that name it can book it. Absent: it is public.
-	Negotiated *bool `json:"negotiated,omitempty"`
-	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-	// repeat them.
-	Payment PaymentRule `json:"payment"`
-	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-	PaymentTerms string `json:"payment_terms,omitempty"`
-	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-	Reference string `json:"reference,omitempty"`
-	// All of them apply, in addition to those of the calendar.
-	Restrictions []StayRestriction `json:"restrictions,omitempty"`
-	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-	// applies.
-	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
-	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
-}
-
-// A rate plan. In a request, it updates the one with its reference, else with its name.
-type PropertyRatePlanCreate struct {
-	// Whether it is sold.
-	Active *bool `json:"active,omitempty"`
-	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-	// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
-	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-	// base.
-	Amount *int64 `json:"amount,omitempty"`
-	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-	Cancellation *CancellationRule `json:"cancellation,omitempty"`
-	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-	CancellationPolicy string `json:"cancellation_policy,omitempty"`
-	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-	// applies. An import that lacks it keeps the stored value.
-	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
-	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-	// seasonal prices.
-	DerivedFrom *Derivation `json:"derived_from,omitempty"`
-	// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
-	// value.
-	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
-	// The most days from booking to arrival. An import that lacks it keeps the stored value.
-	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-	// on it.
-	MealAmount *int64 `json:"meal_amount,omitempty"`
-	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-	MealPlan MealPlan `json:"meal_plan,omitempty"`
-	// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
-	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
-	// The name that guests see; unique within the room type.
-	Name string `json:"name"`
-	// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
-	// keeps the stored value.
-	Negotiated *bool `json:"negotiated,omitempty"`
-	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-	// repeat them. An import that lacks it keeps the stored value.
-	Payment *PaymentRule `json:"payment,omitempty"`
-	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks
-	// it keeps the stored value.
-	PaymentTerms string `json:"payment_terms,omitempty"`
-	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-	Reference string `json:"reference,omitempty"`
-	// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
-	Restrictions []StayRestriction `json:"restrictions,omitempty"`
-	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-	// applies. An import that lacks it keeps the stored value.
-	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
-	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
-	// lacks it keeps the stored value.
-	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
-}
-
-// One page of a list.
-type PropertyRatePlanPage struct {
-	// The items of this page.
-	Items []PropertyRatePlan `json:"items"`
-	// The cursor of the next page; null after the last page.
-	NextCursor *string `json:"next_cursor"`
-	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-	// again later, from the first page.
-	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// Changes. Absent members are unchanged.
-type PropertyRatePlanUpdate struct {
-	// Whether it is sold.
-	Active *bool `json:"active,omitempty"`
-	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-	// numbers pay `amount`, but never less than fewer adults.
-	AdultAmounts *map[string]int64 `json:"adult_amounts,omitempty"`
-	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-	// base.
-	Amount *Nullable[int64] `json:"amount,omitempty"`
-	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-	Cancellation *Nullable[CancellationRule] `json:"cancellation,omitempty"`
-	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-	CancellationPolicy *Nullable[string] `json:"cancellation_policy,omitempty"`
-	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-	// applies.
-	ChildAmounts *[]ChildAmount `json:"child_amounts,omitempty"`
-	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-	// seasonal prices.
-	DerivedFrom *Nullable[Derivation] `json:"derived_from,omitempty"`
-	// Whether promotion codes do not lower its prices. Absent: they do.
-	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
-	// The most days from booking to arrival.
-	MaxAdvanceDays *Nullable[int32] `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-	// on it.
-	MealAmount *int64 `json:"meal_amount,omitempty"`
-	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-	MealPlan *Nullable[MealPlan] `json:"meal_plan,omitempty"`
-	// The fewest days from booking to arrival.
-	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
-	// The name that guests see; unique within the room type.
-	Name *string `json:"name,omitempty"`
-	// Whether only the companies and blocks that name it can book it. Absent: it is public.
-	Negotiated *bool `json:"negotiated,omitempty"`
-	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-	// repeat them.
-	Payment *Nullable[PaymentRule] `json:"payment,omitempty"`
-	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-	PaymentTerms *Nullable[string] `json:"payment_terms,omitempty"`
-	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-	Reference *Nullable[string] `json:"reference,omitempty"`
-	// All of them apply, in addition to those of the calendar.
-	Restrictions *[]StayRestriction `json:"restrictions,omitempty"`
-	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-	// applies.
-	SeasonalAmounts *[]SeasonalAmount `json:"seasonal_amounts,omitempty"`
-	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-	StayDiscounts *[]StayDiscount `json:"stay_discounts,omitempty"`
-}
-
-// A room type. In an import, it updates the one with its reference, else with its name.
-type PropertyRoomType struct {
-	// Whether it is sold.
-	Active bool `json:"active"`
-	// Identifiers such as `balcony`, sorted.
-	Amenities []string `json:"amenities,omitempty"`
-	// One entry for each bed, sorted.
-	Beds []Bed `json:"beds,omitempty"`
-	// So many children under 2 in a room do not count towards `sleeps`.
-	Cots int32 `json:"cots"`
-	// Plain text.
-	Description string `json:"description,omitempty"`
-	// Its id. It is derived at creation from the reference or the name, and does not change with them.
-	ID string `json:"id"`
-	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-	// booking.
-	MaxOverbooking int32 `json:"max_overbooking"`
-	// The name that guests see; unique within the property.
-	Name string `json:"name"`
-	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-	Photos []string `json:"photos,omitempty"`
-	// The rate plans. Stored ones that a request lacks go off sale.
-	RatePlans []PropertyRatePlan `json:"rate_plans"`
-	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-	Reference string `json:"reference,omitempty"`
-	// The number of rooms on nights without a calendar entry.
-	Rooms int32 `json:"rooms"`
-	// Price factors by month and weekday.
-	Season SeasonFactors `json:"season"`
-	// The floor area in square metres. In a request, 0 removes it.
-	SizeM2 *int32 `json:"size_m2,omitempty"`
-	// The maximum number of guests in one room.
-	Sleeps int32 `json:"sleeps"`
-}
-
-// A room type. In an import, it updates the one with its reference, else with its name.
-type PropertyRoomTypeCreate struct {
-	// Whether it is sold.
-	Active *bool `json:"active,omitempty"`
-	// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
-	Amenities []string `json:"amenities,omitempty"`
-	// One entry for each bed, sorted. An import that lacks it keeps the stored value.
-	Beds []Bed `json:"beds,omitempty"`
-	// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
-	// value.
-	Cots *int32 `json:"cots,omitempty"`
-	// Plain text. An import that lacks it keeps the stored value.
-	Description string `json:"description,omitempty"`
-	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-	// booking. An import that lacks it keeps the stored value.
-	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
-	// The name that guests see; unique within the property.
-	Name string `json:"name"`
-	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
-	// keeps the stored value.
-	Photos []string `json:"photos,omitempty"`
-	// The rate plans. Stored ones that a request lacks go off sale.
-	RatePlans []PropertyRatePlanCreate `json:"rate_plans"`
-	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-	Reference string `json:"reference,omitempty"`
-	// The number of rooms on nights without a calendar entry.
-	Rooms int32 `json:"rooms"`
-	// Price factors by month and weekday. An import that lacks it keeps the stored value.
-	Season *SeasonFactors `json:"season,omitempty"`
-	// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
-	SizeM2 *int32 `json:"size_m2,omitempty"`
-	// The maximum number of guests in one room.
-	Sleeps int32 `json:"sleeps"`
-}
-
-// One page of a list.
-type PropertyRoomTypePage struct {
-	// The items of this page.
-	Items []PropertyRoomType `json:"items"`
-	// The cursor of the next page; null after the last page.
-	NextCursor *string `json:"next_cursor"`
-	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-	// again later, from the first page.
-	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// Changes. Absent members are unchanged.
-type PropertyRoomTypeUpdate struct {
-	// Whether it is sold.
-	Active *bool `json:"active,omitempty"`
-	// Identifiers such as `balcony`, sorted.
-	Amenities *[]string `json:"amenities,omitempty"`
-	// One entry for each bed, sorted.
-	Beds *[]Bed `json:"beds,omitempty"`
-	// So many children under 2 in a room do not count towards `sleeps`.
-	Cots *int32 `json:"cots,omitempty"`
-	// Plain text.
-	Description *string `json:"description,omitempty"`
-	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-	// booking.
-	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
-	// The name that guests see; unique within the property.
-	Name *string `json:"name,omitempty"`
-	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-	Photos *[]string `json:"photos,omitempty"`
-	// The rate plans. Stored ones that a request lacks go off sale.
-	RatePlans *[]PropertyRatePlanCreate `json:"rate_plans,omitempty"`
-	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-	Reference *Nullable[string] `json:"reference,omitempty"`
-	// The number of rooms on nights without a calendar entry.
-	Rooms *int32 `json:"rooms,omitempty"`
-	// Price factors by month and weekday.
-	Season *Nullable[SeasonFactors] `json:"season,omitempty"`
-	// The floor area in square metres. In a request, 0 removes it.
-	SizeM2 *Nullable[int32] `json:"size_m2,omitempty"`
-	// The maximum number of guests in one room.
-	Sleeps *int32 `json:"sleeps,omitempty"`
-}
-
-// Changes. Absent members are unchanged.
-type PropertyUpdate struct {
-	// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-	// instead.
-	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
-	// The numbers of the journal's accounts, and the details for DATEV.
-	Accounting *Nullable[Accounting] `json:"accounting,omitempty"`
-	// The features that the property may use although its country requires a certified system, which Auberge is not.
-	// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-	// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-	// empty.
-	AcknowledgedUncertified *[]FiscalFeature `json:"acknowledged_uncertified,omitempty"`
-	// Whether the hotel can be booked.
-	Active *bool `json:"active,omitempty"`
-	// Street and number, as far as known.
-	Address *string `json:"address,omitempty"`
-	// Identifiers such as `wifi` and `pool`, sorted.
-	Amenities *[]string `json:"amenities,omitempty"`
-	// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-	// with other coordinates does not keep it.
-	ApproximatePosition *bool `json:"approximate_position,omitempty"`
-	// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-	Articles *[]ArticleCreate `json:"articles,omitempty"`
-	// The cancellation policies that rate plans can choose by name.
-	CancellationPolicies *[]NamedCancellationRule `json:"cancellation_policies,omitempty"`
-	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-	// nights.
-	CardIncidentalsMax *Nullable[int64] `json:"card_incidentals_max,omitempty"`
-	// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
-	CashPayments *CashPayments `json:"cash_payments,omitempty"`
-	// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-	// is not rounded.
-	CashStepAmount *Nullable[int64] `json:"cash_step_amount,omitempty"`
-	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-	// recorded from it on.
-	CheckInTime *string `json:"check_in_time,omitempty"`
-	// When check-out ends, in local time.
-	CheckOutTime *string `json:"check_out_time,omitempty"`
-	// The name of the city, town or village. Any place is accepted.
-	City *string `json:"city,omitempty"`
-	// The colour of its pages, mails and documents.
-	Colour *Nullable[string] `json:"colour,omitempty"`
-	// ISO 3166-1 alpha-2.
-	Country *string `json:"country,omitempty"`
-	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-	// the day's actions.
-	DayEndTime *string `json:"day_end_time,omitempty"`
-	// Plain text.
-	Description *string `json:"description,omitempty"`
-	// The address for mails to the hotel.
-	Email *Nullable[string] `json:"email,omitempty"`
-	// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-	// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-	EmergencyListTime *Nullable[string] `json:"emergency_list_time,omitempty"`
-	// The services that guests can add to a stay, and the compulsory charges.
-	Extras *[]ExtraCreate `json:"extras,omitempty"`
-	// The settings of the guest register.
-	GuestRegister *Nullable[RegisterSettings] `json:"guest_register,omitempty"`
-	// The settings for invoices. Issued invoices do not change with them.
-	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
-	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-	// default.
-	Language *Nullable[string] `json:"language,omitempty"`
-	// Degrees north.
-	Latitude *float64 `json:"latitude,omitempty"`
-	// Degrees east.
-	Longitude *float64 `json:"longitude,omitempty"`
-	// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-	MailTexts *[]MailTexts `json:"mail_texts,omitempty"`
-	// The name that guests see.
-	Name *string `json:"name,omitempty"`
-	// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-	// none.
-	PaymentMethods *[]NamedMethod `json:"payment_methods,omitempty"`
-	// The payment terms that rate plans can choose by name.
-	PaymentTerms *[]NamedPaymentRule `json:"payment_terms,omitempty"`
-	// The phone number for guests, with country code.
-	Phone *Nullable[string] `json:"phone,omitempty"`
-	// HTTPS URLs of photos. Without photos, pages show a generated picture.
-	Photos *[]string `json:"photos,omitempty"`
-	// The postcode. An import with another city does not keep it.
-	Postcode *Nullable[string] `json:"postcode,omitempty"`
-	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-	Promotions *[]Promotion `json:"promotions,omitempty"`
-	// The region or island, by which guests can search. An import with another city does not keep it.
-	Region *Nullable[string] `json:"region,omitempty"`
-	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-	Seasons *[]Season `json:"seasons,omitempty"`
-	// 0 (none) to 5.
-	Stars *int32 `json:"stars,omitempty"`
-	// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-	// tax of an extra is added if the list lacks it.
-	Taxes *[]TaxRule `json:"taxes,omitempty"`
-	// IANA name. All local dates and deadlines of the hotel are in this time zone.
-	TimeZone *string `json:"time_zone,omitempty"`
-	// Taxes with an amount for each person and night.
-	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
-	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
-	TransferDays *Nullable[int32] `json:"transfer_days,omitempty"`
-	// Its texts in other languages, with at most 100,000 characters together.
-	Translations *[]Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for invoices and receipts.
-	VatID *Nullable[string] `json:"vat_id,omitempty"`
-	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
-	VatOnFees *bool `json:"vat_on_fees,omitempty"`
-}
-
-// A value that was accepted, but is probably wrong.
-type PropertyWarning struct {
-	// Why the value is doubtful.
-	Detail string `json:"detail"`
-	// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
-	Pointer string `json:"pointer"`
-}
-
 // A rate plan: the conditions of a stay.
 type RatePlan struct {
 	// The cancellation policy.
@@ -6606,7 +7436,7 @@ type RatePlanRestriction struct {
 	RatePlanID string `json:"rate_plan_id"`
 }
 
-// Changes to the restrictions of one rate plan. Absent fields are unchanged.
+// Changes to the restrictions of one rate plan. Absent members are unchanged.
 type RatePlanRestrictionUpdate struct {
 	// Whether the nights are closed for sale.
 	Closed *bool `json:"closed,omitempty"`
@@ -6622,7 +7452,13 @@ type RatePlanRestrictionUpdate struct {
 	RatePlanID string `json:"rate_plan_id"`
 }
 
-// The open items of all companies of a property.
+// The object after the event.
+type RatesEventData struct {
+	// The prices and restrictions of a room type.
+	Object EventRates `json:"object"`
+}
+
+// The open items of all companies of a hotel.
 type ReceivablesReport struct {
 	// The sums of all companies.
 	Ages OpenAmounts `json:"ages"`
@@ -6732,7 +7568,7 @@ type RecordPayment struct {
 	// The business date.
 	Date string `json:"date"`
 	// As in reports.
-	Method string `json:"method"`
+	PaymentMethod string `json:"payment_method"`
 }
 
 // The money of a booking in an export that is not yet settled with its portal.
@@ -6750,7 +7586,7 @@ type RecordReview struct {
 	// The name under which it is published.
 	Author string `json:"author"`
 	// From 1 to 10.
-	Rating int32 `json:"rating"`
+	Score int32 `json:"score"`
 	// Empty if the guest only rated the stay.
 	Text string `json:"text"`
 	// Empty if there is none.
@@ -6808,10 +7644,12 @@ type RecordTax struct {
 
 // A refund.
 type Refund struct {
-	// An amount of money.
-	Amount Money `json:"amount"`
+	// In minor units.
+	Amount int64 `json:"amount"`
 	// When it was requested.
 	CreatedAt time.Time `json:"created_at"`
+	// The currency code (ISO 4217), such as `EUR`.
+	Currency string `json:"currency"`
 	// `ref_…`
 	ID string `json:"id"`
 	// The payment.
@@ -6825,7 +7663,7 @@ type Refund struct {
 	SettledAt *time.Time `json:"settled_at,omitempty"`
 	// How staff paid the guest, because the bank could not.
 	SettledOtherwise string `json:"settled_otherwise,omitempty"`
-	// The `method` with which it was settled.
+	// The payment method with which it was settled.
 	SettledWith string `json:"settled_with,omitempty"`
 	// The status of a refund.
 	Status RefundStatus `json:"status"`
@@ -6835,19 +7673,25 @@ type Refund struct {
 
 // A refund to create.
 type RefundCreate struct {
-	// The amount; by default all that is left.
-	Amount *Money `json:"amount,omitempty"`
+	// In minor units of the payment's currency; by default all that is left.
+	Amount *int64 `json:"amount,omitempty"`
 	// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
-	// are `lines`.
+	// are `line_numbers`.
 	BeyondCredit BeyondCredit `json:"beyond_credit,omitempty"`
-	// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
-	// `amount` is by default all that is left of them. Without them, it lowers the payer's nights first.
-	Lines []int64 `json:"lines,omitempty"`
+	// The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by
+	// default all that is left of them. Without them, it lowers the payer's nights first.
+	LineNumbers []int64 `json:"line_numbers,omitempty"`
 	// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
 	// payment's own method.
 	PaymentMethod string `json:"payment_method,omitempty"`
 	// The reason, which the guest reads.
 	Reason string `json:"reason,omitempty"`
+}
+
+// The object after the event.
+type RefundEventData struct {
+	// A refund.
+	Object EventRefund `json:"object"`
 }
 
 // The meaning of a refund that was made in the bank's dashboard.
@@ -6856,17 +7700,45 @@ type RefundExplain struct {
 	BeyondCredit BeyondCredit `json:"beyond_credit"`
 	// One of the reservation's `unexplained_refunds`.
 	PaymentID string `json:"payment_id"`
-	// The reason of the discount.
+	// Only staff reads it, and it is erased with the guest.
 	Reason string `json:"reason,omitempty"`
+}
+
+// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
+type RefundReceipt struct {
+	// The amount of the refund, in minor units.
+	Amount int64 `json:"amount"`
+	// The currency code (ISO 4217), such as `EUR`.
+	Currency string `json:"currency"`
+	// When it was issued.
+	IssuedAt time.Time `json:"issued_at"`
+	// `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
+	// `RF-20270601093000-000001`.
+	Number string `json:"number"`
+	// The refund that it documents.
+	RefundID string `json:"refund_id"`
+	// The refund receipt that this one reverses, because the bank returned the money of the refund.
+	ReversesReceiptNumber string `json:"reverses_receipt_number,omitempty"`
+}
+
+// One page of a list.
+type RefundReceiptPage struct {
+	// The items of this page.
+	Items []RefundReceipt `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // How a guest was paid in another way.
 type RefundSettle struct {
-	// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
-	// else `bank_transfer`.
-	Method string `json:"method,omitempty"`
 	// For example `Bank transfer of 24 November`.
 	Note string `json:"note"`
+	// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
+	// else `bank_transfer`.
+	PaymentMethod string `json:"payment_method,omitempty"`
 }
 
 // The status of a refund.
@@ -6938,7 +7810,7 @@ type RegisterSettings struct {
 	RetentionMonths *int32 `json:"retention_months,omitempty"`
 }
 
-// A person in the guest register. The property's `guest_register` decides which details are required; the others
+// A person in the guest register. The hotel's `guest_register` decides which details are required; the others
 // are not stored.
 type RegisteredPerson struct {
 	// The town of birth, with its province or its country.
@@ -6997,8 +7869,7 @@ type RemainingReplica struct {
 	Why string `json:"why"`
 }
 
-// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them:
-// `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
+// The meaning of rows with the same number, dates and room type.
 type RepeatedRows string
 
 const (
@@ -7042,7 +7913,7 @@ type ReplicaMove struct {
 	// When it ended
 	EndedAt *time.Time `json:"ended_at,omitempty"`
 	// The node that the replica or leadership leaves; absent if a replica is only added
-	From string `json:"from,omitempty"`
+	FromNode string `json:"from_node,omitempty"`
 	// `reservations/0`
 	Group string `json:"group"`
 	// Its id
@@ -7066,19 +7937,19 @@ type ReplicaMove struct {
 	// All nodes that take a replica or leadership: a group that grows may get several replicas in one move
 	Take []string `json:"take"`
 	// The node that the replica or leadership moves to; absent if a replica is only removed
-	To string `json:"to,omitempty"`
+	ToNode string `json:"to_node,omitempty"`
 }
 
 // A request to move a replica or leadership.
 type ReplicaMoveCreate struct {
 	// The node that it leaves; chosen by the directory if absent
-	From string `json:"from,omitempty"`
+	FromNode string `json:"from_node,omitempty"`
 	// `reservations/0`
 	Group string `json:"group"`
 	// Whether only leadership moves
 	LeaderOnly *bool `json:"leader_only,omitempty"`
 	// The node that takes the replica or leadership
-	To string `json:"to"`
+	ToNode string `json:"to_node"`
 }
 
 // One page of a list.
@@ -7113,7 +7984,7 @@ type ReportCountry struct {
 // The money that came in one way.
 type ReportPayments struct {
 	// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-	PaidBy string `json:"paid_by"`
+	PaymentMethod string `json:"payment_method"`
 	// The sum of the payments, in minor units.
 	ReceivedAmount int64 `json:"received_amount"`
 	// The sum of the refunds, in minor units.
@@ -7291,12 +8162,14 @@ type Reservation struct {
 	DepartedOn string `json:"departed_on,omitempty"`
 	// The extras in the total. Omitted if there are none.
 	Extras []BookedExtra `json:"extras,omitempty"`
+	// The fee of a cancellation, a no-show or an early departure.
+	Fee *Money `json:"fee,omitempty"`
 	// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
 	// rest.
 	FeeIfCancelledNow Money `json:"fee_if_cancelled_now"`
 	// The guest of a reservation.
 	Guest ReservationGuest `json:"guest"`
-	// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+	// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
 	// `reservations:read`.
 	GuestID string `json:"guest_id,omitempty"`
 	// The number of guests, with the children.
@@ -7324,8 +8197,6 @@ type Reservation struct {
 	// The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for
 	// staff, and omitted if there is none.
 	PayoutDue *Money `json:"payout_due,omitempty"`
-	// The fee of a cancellation, a no-show or an early departure.
-	Penalty *Money `json:"penalty,omitempty"`
 	// The promotion code whose discount the prices have.
 	PromoCode string `json:"promo_code,omitempty"`
 	// The rate plan; for different rooms, of the first.
@@ -7357,6 +8228,8 @@ type Reservation struct {
 	Taxes []Tax `json:"taxes"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
+	// Whether it was made with a test bank, or at a demo hotel.
+	Test bool `json:"test"`
 	// The hotel's time zone.
 	TimeZone string `json:"time_zone"`
 	// The history.
@@ -7376,29 +8249,29 @@ type Reservation struct {
 type ReservationCancel struct {
 	// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
 	// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
-	Penalty *Money `json:"penalty,omitempty"`
+	Fee *Money `json:"fee,omitempty"`
 }
 
 // How to change a stay.
 type ReservationChange struct {
-	// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
-	// the difference. Tourist taxes follow the new stay. It needs `refunds:write`.
+	// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+	// default keeps nothing.
+	Fee *Money `json:"fee,omitempty"`
+	// Only for the hotel, in place of `fee`: the guest pays the old price, and a fee or a discount makes up for the
+	// difference. Tourist taxes follow the new stay. It needs `refunds:write`.
 	KeepPrice *bool `json:"keep_price,omitempty"`
 	// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
 	Offer string `json:"offer"`
-	// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
-	// default keeps nothing.
-	Penalty *Money `json:"penalty,omitempty"`
 }
 
 // The terms of an early departure.
 type ReservationCheckOut struct {
-	// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
-	// the booked departure: the nights since cost nothing.
-	KeepPrice *bool `json:"keep_price,omitempty"`
 	// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
 	// policy.
-	Penalty *Money `json:"penalty,omitempty"`
+	Fee *Money `json:"fee,omitempty"`
+	// In place of `fee`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+	// booked departure: the nights since cost nothing.
+	KeepPrice *bool `json:"keep_price,omitempty"`
 }
 
 // The room nights of one reservation in a period.
@@ -7438,11 +8311,11 @@ type ReservationCreate struct {
 	ArrivalTime string `json:"arrival_time,omitempty"`
 	// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
 	Extras []ExtraChoice `json:"extras,omitempty"`
-	// The guest of a reservation.
+	// The guest of a new reservation.
 	Guest Guest `json:"guest"`
 	// Who receives the invoice.
 	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
-	// The sealed offer. Required without `stays`.
+	// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
 	Offer string `json:"offer,omitempty"`
 	// Your own reference.
 	Reference string `json:"reference,omitempty"`
@@ -7450,16 +8323,14 @@ type ReservationCreate struct {
 	Requests string `json:"requests,omitempty"`
 	// Your page to which the guest returns from the payment page at `payment.url`.
 	ReturnURL string `json:"return_url,omitempty"`
-	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
 }
 
-// Another end of an option, or another due date of a deposit. Send one of the two.
-type ReservationExtendDeadline struct {
-	// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
-	DepositDueOn string `json:"deposit_due_on,omitempty"`
-	// The last day of an open option, from today to the check-in date.
-	OptionUntil string `json:"option_until,omitempty"`
+// The object after the event.
+type ReservationEventData struct {
+	// A reservation, without its guests.
+	Object EventReservation `json:"object"`
 }
 
 // The details by which a guest identifies a booking.
@@ -7499,7 +8370,9 @@ type ReservationImport struct {
 	Defaults map[string]string `json:"defaults,omitempty"`
 	// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
 	File string `json:"file,omitempty"`
-	// The meaning of rows with the same number, dates and room type.
+	// The meaning of rows with the same number, dates and room type. `rooms`: each is a room. The others make one
+	// stay of them: `instalments` adds their prices and payments, `payments` adds only their payments, and `copies`
+	// adds nothing.
 	RepeatedRows RepeatedRows `json:"repeated_rows,omitempty"`
 	// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
 	// the rows of a status or a room type, and any other value itself.
@@ -7526,7 +8399,7 @@ type ReservationImportGuess struct {
 	// The assumption, as a sentence.
 	Detail string `json:"detail"`
 	// The lines of the file that it is about; empty for all.
-	Lines []int64 `json:"lines"`
+	LineNumbers []int64 `json:"line_numbers"`
 }
 
 // The result of an import.
@@ -7541,7 +8414,7 @@ type ReservationImportResult struct {
 	Imported bool `json:"imported"`
 	// The lines whose stays have overbooked a night.
 	OverbookedLines []int64 `json:"overbooked_lines"`
-	// The number of reservations that the property has already.
+	// The number of reservations that the hotel has already.
 	Unchanged int32 `json:"unchanged"`
 	// The headings of the columns that are not imported. `columns` can give them a meaning.
 	UnreadColumns []string `json:"unread_columns"`
@@ -7601,6 +8474,17 @@ type ReservationNote struct {
 }
 
 // One page of a list.
+type ReservationNotePage struct {
+	// The items of this page.
+	Items []ReservationNote `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// One page of a list.
 type ReservationPage struct {
 	// The items of this page.
 	Items []Reservation `json:"items"`
@@ -7619,17 +8503,17 @@ type ReservationPayment struct {
 	// The saved card, masked: `Visa •••• 4242`.
 	Card string `json:"card,omitempty"`
 	// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
-	// part of `now`.
+	// part of `due_now`.
 	Deposit *UnpaidDeposit `json:"deposit,omitempty"`
 	// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them
 	// asks for.
 	Due PaymentDue `json:"due"`
+	// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+	DueNow Money `json:"due_now"`
 	// The later charges of the saved card. Omitted if there are none.
 	Later []ScheduledCharge `json:"later,omitempty"`
-	// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
-	Now Money `json:"now"`
 	// Present while a payment link that the guest was mailed is unpaid.
-	Request *PaymentRequest `json:"request,omitempty"`
+	OpenRequest *PaymentRequest `json:"open_request,omitempty"`
 	// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold
 	// awaits `payment` or `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest
 	// only.
@@ -7650,7 +8534,7 @@ type ReservationPortalCreate struct {
 	ExternalID string `json:"external_id"`
 }
 
-// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+// A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor
 // units.
 type ReservationRecord struct {
 	// The planned time of arrival.
@@ -7706,20 +8590,16 @@ type ReservationRecordPage struct {
 
 // The state of the refunds.
 type ReservationRefund struct {
-	// The sum of the refunds with this `status`.
-	Amount Money `json:"amount"`
+	// The sum of the refunds with this `status`, in minor units.
+	Amount int64 `json:"amount"`
+	// The currency code (ISO 4217).
+	Currency string `json:"currency"`
 	// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit
 	// from payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the
 	// payment.
 	Status string `json:"status"`
 	// The sum of all refunds, whatever their status is.
 	Total Money `json:"total"`
-}
-
-// Why a cancellation is taken back.
-type ReservationReinstate struct {
-	// It is kept as a note for staff.
-	Reason string `json:"reason,omitempty"`
 }
 
 // The status of a reservation in requests and responses.
@@ -7745,11 +8625,11 @@ type ReservationStay struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children"`
-	// The record of `guest_name` at the property, like `guest_id` of the reservation.
+	// The record of `guest_name` at the hotel, like `guest_id` of the reservation.
 	GuestID string `json:"guest_id,omitempty"`
 	// Who sleeps there, if that is not the guest who has booked.
 	GuestName string `json:"guest_name,omitempty"`
-	// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+	// `sty_…`. A change keeps the ids of the rooms that it keeps.
 	ID string `json:"id"`
 	// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
 	Nights []StayNight `json:"nights"`
@@ -7761,15 +8641,15 @@ type ReservationStay struct {
 	Status StayStatus `json:"status"`
 }
 
-// The rooms to add.
+// The rooms to book.
 type ReservationStaysCreate struct {
-	// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+	// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
 	Offer string `json:"offer,omitempty"`
-	// In place of `offer`: up to ten offers, each with the name of its guest.
+	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
 }
 
-// Changes to a reservation. Absent fields are unchanged.
+// Changes. Absent members are unchanged.
 type ReservationUpdate struct {
 	// When the guest plans to arrive, in the hotel's time; null removes it.
 	ArrivalTime *Nullable[string] `json:"arrival_time,omitempty"`
@@ -7785,16 +8665,22 @@ type ReservationUpdate struct {
 }
 
 // A circumstance that did not prevent a request.
-type ReservationWarning string
+type ReservationWarning struct {
+	// Its kind.
+	Code ReservationWarningCode `json:"code"`
+}
+
+// The kind of a warning.
+type ReservationWarningCode string
 
 const (
-	ReservationWarningNoRoom       ReservationWarning = "no_room"
-	ReservationWarningRoomOccupied ReservationWarning = "room_occupied"
-	ReservationWarningRoomDirty    ReservationWarning = "room_dirty"
-	ReservationWarningOpenBalance  ReservationWarning = "open_balance"
-	ReservationWarningOverbooked   ReservationWarning = "overbooked"
-	ReservationWarningOldRevision  ReservationWarning = "old_revision"
-	ReservationWarningNotApplied   ReservationWarning = "not_applied"
+	ReservationWarningCodeNoRoom       ReservationWarningCode = "no_room"
+	ReservationWarningCodeRoomOccupied ReservationWarningCode = "room_occupied"
+	ReservationWarningCodeRoomDirty    ReservationWarningCode = "room_dirty"
+	ReservationWarningCodeOpenBalance  ReservationWarningCode = "open_balance"
+	ReservationWarningCodeOverbooked   ReservationWarningCode = "overbooked"
+	ReservationWarningCodeOldRevision  ReservationWarningCode = "old_revision"
+	ReservationWarningCodeNotApplied   ReservationWarningCode = "not_applied"
 )
 
 // The review of a stay.
@@ -7809,10 +8695,10 @@ type Review struct {
 	HotelName string `json:"hotel_name"`
 	// The id.
 	ID string `json:"id"`
-	// How the guest rates the stay, from 1 to 10.
-	Rating int32 `json:"rating"`
 	// Why it is not published. Only for rejected reviews.
 	RejectedBecause string `json:"rejected_because,omitempty"`
+	// How the guest rates the stay, from 1 to 10.
+	Score int32 `json:"score"`
 	// Whether it is published.
 	Status ReviewStatus `json:"status"`
 	// The check-out date.
@@ -7844,10 +8730,10 @@ type ReviewCreate struct {
 	// The name under which it is published.
 	Author string `json:"author"`
 	// How the guest rates the stay, from 1 to 10.
-	Rating int32 `json:"rating"`
-	// The text.
+	Score int32 `json:"score"`
+	// Plain text, unless the guest only rates the stay.
 	Text string `json:"text,omitempty"`
-	// The title.
+	// The title, if there is one.
 	Title string `json:"title,omitempty"`
 }
 
@@ -7877,7 +8763,7 @@ const (
 	ReviewStatusRejected  ReviewStatus = "rejected"
 )
 
-// A numbered room on the property's business date.
+// A numbered room on the hotel's business date.
 type Room struct {
 	// Whether new guests have it tonight.
 	Arrival bool `json:"arrival"`
@@ -7937,10 +8823,45 @@ type RoomConditionUpdate struct {
 
 // A room to add.
 type RoomCreate struct {
-	// As on the door. Unique in the property.
+	// As on the door. Unique in the hotel.
 	Number string `json:"number"`
 	// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
 	RoomTypeID string `json:"room_type_id"`
+}
+
+// The object after the event.
+type RoomEventData struct {
+	// A numbered room.
+	Object EventRoom `json:"object"`
+}
+
+// Something in a room that needs repair.
+type RoomFault struct {
+	// The user or client that reported it.
+	By string `json:"by"`
+	// When it was reported.
+	CreatedAt time.Time `json:"created_at"`
+	// What is wrong. It identifies the fault in its room.
+	Description string `json:"description"`
+	// The room.
+	RoomID string `json:"room_id"`
+}
+
+// One page of a list.
+type RoomFaultPage struct {
+	// The items of this page.
+	Items []RoomFault `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Something in a room that needs repair.
+type RoomFaultReport struct {
+	// What is wrong. It identifies the fault in its room.
+	Description string `json:"description"`
 }
 
 // A period in which a room is out of order.
@@ -7974,6 +8895,20 @@ type RoomPage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The new rooms of two stays. Both are named, so that a repeat does not swap them back.
+type RoomSwap struct {
+	// Its first night there. By default the first that is not over.
+	From string `json:"from,omitempty"`
+	// Its first night there. By default the first that is not over.
+	OtherFrom string `json:"other_from,omitempty"`
+	// The new room of the other stay.
+	OtherRoomID string `json:"other_room_id"`
+	// The stay that gives up that room.
+	OtherStayID string `json:"other_stay_id"`
+	// The new room of this stay.
+	RoomID string `json:"room_id"`
 }
 
 // A room type: rooms that are sold as equal.
@@ -8029,7 +8964,7 @@ type RoomTypeCalendarUpdate struct {
 
 // Changes. Absent members are unchanged.
 type RoomUpdate struct {
-	// As on the door. Unique in the property.
+	// As on the door. Unique in the hotel.
 	Number *string `json:"number,omitempty"`
 	// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
 	RoomTypeID *string `json:"room_type_id,omitempty"`
@@ -8054,6 +8989,14 @@ type RoomingListResult struct {
 	ReservationIds []string `json:"reservation_ids"`
 }
 
+// Who pays new charges. A `guest` is the guest of each charge's stay.
+type RoutingPayer struct {
+	// Of a `company`.
+	CompanyID string `json:"company_id,omitempty"`
+	// The lines of a `company` go to its account, and are no part of the reservation's balance.
+	Kind PayerKind `json:"kind"`
+}
+
 // A sale without a booking. It was charged and paid in one step.
 type Sale struct {
 	// The user or client that has made it.
@@ -8064,14 +9007,14 @@ type Sale struct {
 	Date string `json:"date"`
 	// The items that were sold.
 	Lines []SaleLine `json:"lines"`
-	// The code of its payment method.
-	Method string `json:"method"`
-	// From 1, without gaps.
-	Number int32 `json:"number"`
 	// The money that was taken. It differs from `total` if cash was rounded.
 	Paid Money `json:"paid"`
+	// The code of its payment method.
+	PaymentMethod string `json:"payment_method"`
 	// Present once it is reversed.
 	Reversal *SaleReversal `json:"reversal,omitempty"`
+	// From 1, without gaps.
+	SaleNumber int32 `json:"sale_number"`
 	// The taxes in its lines, by rate.
 	Taxes []FolioTax `json:"taxes"`
 	// Whether the server's bank was one for tests.
@@ -8084,8 +9027,14 @@ type Sale struct {
 type SaleCreate struct {
 	// The items that are sold.
 	Lines []SaleLineCreate `json:"lines"`
-	// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
-	Method string `json:"method"`
+	// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
+	PaymentMethod string `json:"payment_method"`
+}
+
+// The object after the event.
+type SaleEventData struct {
+	// A sale without a booking.
+	Object EventSale `json:"object"`
 }
 
 // A line of a sale.
@@ -8108,11 +9057,11 @@ type SaleLine struct {
 type SaleLineCreate struct {
 	// The text on the receipt. An erasure keeps it, so it must not name a guest.
 	Description string `json:"description,omitempty"`
-	// One of the property's articles or extras, at its present price and with its tax.
+	// One of the hotel's articles or extras, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
 	// How many; 1 by default.
 	Quantity *int32 `json:"quantity,omitempty"`
-	// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+	// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 	// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
 	UnitAmount *int64 `json:"unit_amount,omitempty"`
@@ -8149,16 +9098,18 @@ type SaleReverse struct {
 
 // A charge of the saved card.
 type SavedCardCharge struct {
-	// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
-	Amount *Money `json:"amount,omitempty"`
+	// A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
+	Amount *int64 `json:"amount,omitempty"`
 }
 
 // A later charge of the saved card. Without a card, the guest is mailed a payment link then.
 type ScheduledCharge struct {
-	// An amount of money.
-	Amount Money `json:"amount"`
+	// The amount, in minor units.
+	Amount int64 `json:"amount"`
 	// When it is due.
 	At time.Time `json:"at"`
+	// The currency code (ISO 4217).
+	Currency string `json:"currency"`
 }
 
 // A period of a season, for which rate plans can have prices.
@@ -8177,17 +9128,17 @@ type Season struct {
 // rate plan's amount, rounded half up to a minor unit. Prices in the calendar override it.
 type SeasonFactors struct {
 	// From January.
-	Months []int32 `json:"months"`
+	MonthFactors []int32 `json:"month_factors"`
 	// From Monday.
-	Weekdays []int32 `json:"weekdays"`
+	WeekdayFactors []int32 `json:"weekday_factors"`
 }
 
 // A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
 type SeasonalAmount struct {
 	// The price of a room for a night, in minor units.
 	Amount int64 `json:"amount"`
-	// The name of one of the property's `seasons`, in place of dates and weekdays.
-	Season string `json:"season,omitempty"`
+	// The name of one of the hotel's `seasons`, in place of dates and weekdays.
+	SeasonName string `json:"season_name,omitempty"`
 	// The first day or night.
 	ValidFrom string `json:"valid_from,omitempty"`
 	// The last day or night.
@@ -8206,14 +9157,16 @@ type SecondFactorReset struct {
 type SecurityEntry struct {
 	// The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
 	Actor string `json:"actor,omitempty"`
-	// The amount that was charged, given back, paid out or taken off a price
-	Amount *Money `json:"amount,omitempty"`
+	// The amount that was charged, given back, paid out or taken off a price, in minor units
+	Amount *int64 `json:"amount,omitempty"`
 	// The backup, if a node keeps it
 	BackupID string `json:"backup_id,omitempty"`
 	// The OAuth client that it concerns; for a sign-in, the app or the website
 	ClientID string `json:"client_id,omitempty"`
 	// When it happened
 	CreatedAt time.Time `json:"created_at"`
+	// The currency of `amount` (ISO 4217)
+	Currency string `json:"currency,omitempty"`
 	// The release before an upgrade
 	FromRelease string `json:"from_release,omitempty"`
 	// The hotel of a role, an invitation, an export, bank details, or money
@@ -8268,7 +9221,7 @@ type ServiceSettings struct {
 	// Only on nodes with one of these labels; on any node if empty
 	OnlyOn []string `json:"only_on"`
 	// Replicas of each of its groups, if there are enough nodes
-	Replicas int32 `json:"replicas"`
+	ReplicaCount int32 `json:"replica_count"`
 	// `reservations`
 	Service string `json:"service"`
 	// Number of shards; fixed when the cluster was created
@@ -8282,7 +9235,7 @@ type ServiceSettingsUpdate struct {
 	// Only on nodes with one of these labels; on any node if empty
 	OnlyOn *[]string `json:"only_on,omitempty"`
 	// Replicas of each of its groups: 1, 3, 5 or 7
-	Replicas *int32 `json:"replicas,omitempty"`
+	ReplicaCount *int32 `json:"replica_count,omitempty"`
 	// `reservations`
 	Service string `json:"service"`
 	// Number of shards: cannot change; a different value is refused
@@ -8324,12 +9277,12 @@ type SessionPage struct {
 
 // A setting that changes.
 type SettingChange struct {
+	// The new value
+	NewValue string `json:"new_value"`
 	// The old value
-	From string `json:"from"`
+	OldValue string `json:"old_value"`
 	// `services.pdf.replicas`
 	Setting string `json:"setting"`
-	// The new value
-	To string `json:"to"`
 }
 
 // A person's sex, as in their document. Passports show `unspecified` as X.
@@ -8374,11 +9327,11 @@ const (
 	SigningKeyPurposeIdToken     SigningKeyPurpose = "id_token"
 )
 
-// The staff of a property.
+// The staff of a hotel.
 type Staff struct {
 	// Invitations that are not accepted yet
 	Invitations []Invitation `json:"invitations"`
-	// By name, without administrators and the staff of all properties
+	// By name, without administrators and the staff of all hotels
 	Members []StaffMember `json:"members"`
 	// The names of the authors of postings, also of those who have left
 	Names []StaffName `json:"names"`
@@ -8388,7 +9341,7 @@ type Staff struct {
 type StaffMember struct {
 	// The email address
 	Email string `json:"email"`
-	// The name that the property keeps
+	// The name that the hotel keeps
 	Name string `json:"name"`
 	// The role of a member of staff at a property.
 	Role StaffRole `json:"role"`
@@ -8404,7 +9357,7 @@ type StaffMemberUpdate struct {
 	Role StaffRole `json:"role"`
 }
 
-// The name that a property keeps for a colleague.
+// The name that a hotel keeps for a colleague.
 type StaffName struct {
 	// The name
 	Name string `json:"name"`
@@ -8432,7 +9385,7 @@ const (
 type StayCancel struct {
 	// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
 	// partners pay the fee that the room's policy sets.
-	Penalty *Money `json:"penalty,omitempty"`
+	Fee *Money `json:"fee,omitempty"`
 }
 
 // A change of the stay, and its cost.
@@ -8445,6 +9398,8 @@ type StayChange struct {
 	DiscountUsed *Money `json:"discount_used,omitempty"`
 	// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
+	// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+	Fee *Money `json:"fee,omitempty"`
 	// The number of guests.
 	Guests int32 `json:"guests"`
 	// Until when it has to be paid. Then the reservation stays as it was.
@@ -8452,8 +9407,6 @@ type StayChange struct {
 	// The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which
 	// the new total has to be paid.
 	Payable Money `json:"payable"`
-	// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
-	Penalty *Money `json:"penalty,omitempty"`
 	// The name of the rate plan.
 	RatePlanName string `json:"rate_plan_name"`
 	// The amount refunded to the guest.
@@ -8494,6 +9447,12 @@ type StayDiscount struct {
 	MinStay int32 `json:"min_stay"`
 	// The discount.
 	Percent float64 `json:"percent"`
+}
+
+// The object after the event.
+type StayEventData struct {
+	// One room of a reservation, with its doors, and without its guests and amounts.
+	Object EventStay `json:"object"`
 }
 
 // A night in one room.
@@ -8542,8 +9501,8 @@ const (
 
 // A change to one room.
 type StayUpdate struct {
-	// Who sleeps there. Without it, the name is removed.
-	GuestName *string `json:"guest_name,omitempty"`
+	// Who sleeps there; null removes the name.
+	GuestName *Nullable[string] `json:"guest_name,omitempty"`
 	// The id of the stay.
 	ID string `json:"id"`
 }
@@ -8552,12 +9511,12 @@ type StayUpdate struct {
 type StripeAccount struct {
 	// When it was replaced or removed.
 	EndedAt *time.Time `json:"ended_at,omitempty"`
+	// Why the last comparison failed, if it did. After a 401, the account needs new keys.
+	Error string `json:"error,omitempty"`
 	// Whether the signing secret of that endpoint was entered. Until then, its events are refused.
 	HasWebhookSecret bool `json:"has_webhook_secret"`
 	// Stripe's id of the account.
 	ID string `json:"id"`
-	// Why the last comparison failed, if it did. After a 401, the account needs new keys.
-	Problem string `json:"problem,omitempty"`
 	// The key for card forms.
 	PublishableKey string `json:"publishable_key"`
 	// When its payments were last compared with Stripe.
@@ -8598,14 +9557,14 @@ type SurgeReview struct {
 	KeptReservationIds []string `json:"kept_reservation_ids,omitempty"`
 }
 
-// The rooms of a property, and their stays.
+// The rooms of a hotel, and their stays.
 type TapeChart struct {
 	// By their first night.
 	Bars []TapeChartBar `json:"bars"`
 	// The nights without a stay that portals have closed, each under one feed.
 	Closures []Closure `json:"closures"`
 	// By number.
-	Rooms []Room `json:"rooms"`
+	NumberedRooms []Room `json:"numbered_rooms"`
 }
 
 // Consecutive nights of a stay in one room.
@@ -8665,7 +9624,7 @@ const (
 	TaxBaseCompound TaxBase = "compound"
 )
 
-// The progress of the latest change of a property's taxes.
+// The progress of the latest change of a hotel's taxes.
 type TaxChange struct {
 	// The number of reservations that have got other taxes.
 	ChangedCount int32 `json:"changed_count"`
@@ -8712,9 +9671,8 @@ type TaxRule struct {
 	AppliesTo PricePart `json:"applies_to,omitempty"`
 	// The amount on which it is due. Absent: `price`.
 	Base TaxBase `json:"base,omitempty"`
-	// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-	// new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
-	// name.
+	// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+	// name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
 	ID string `json:"id,omitempty"`
 	// Whether prices already include it.
 	Included *bool `json:"included,omitempty"`
@@ -8775,13 +9733,13 @@ type TemplateSummaryPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+// The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
 type TestClock struct {
 	// When it was created, by the server's time.
 	CreatedAt time.Time `json:"created_at"`
-	// The property.
+	// The hotel.
 	HotelID string `json:"hotel_id"`
-	// The time at the property.
+	// The time at the hotel.
 	Now time.Time `json:"now"`
 }
 
@@ -8793,7 +9751,7 @@ type TestClockAdvance struct {
 
 // A test clock to create.
 type TestClockCreate struct {
-	// The property.
+	// The hotel.
 	HotelID string `json:"hotel_id"`
 	// Advances the clock to this time at once. If omitted, it shows the server's time.
 	Now *time.Time `json:"now,omitempty"`
@@ -8828,8 +9786,8 @@ type TouristTax struct {
 	Due TouristTaxDue `json:"due"`
 	// Children below this age are exempt.
 	ExemptBelowAge *int32 `json:"exempt_below_age,omitempty"`
-	// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-	// new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+	// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+	// name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
 	ID string `json:"id,omitempty"`
 	// The tax is due for this number of nights of a stay at most.
 	MaxNights *int32 `json:"max_nights,omitempty"`
@@ -8874,10 +9832,32 @@ type TrialBalance struct {
 
 // The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
 type UnexplainedRefund struct {
-	// The part.
-	Amount Money `json:"amount"`
+	// The part, in minor units.
+	Amount int64 `json:"amount"`
+	// The currency code (ISO 4217).
+	Currency string `json:"currency"`
 	// The payment.
 	PaymentID string `json:"payment_id"`
+}
+
+// The charges of a reservation that are on no valid invoice.
+type UninvoicedCharges struct {
+	// The booker and the guests who have any. The charges of a company are invoiced on its account.
+	Payers []UninvoicedPayer `json:"payers"`
+}
+
+// The charges of one payer that are on no valid invoice.
+type UninvoicedPayer struct {
+	// The first detail that an invoice without a `buyer` would lack.
+	MissingDetail InvoiceDetail `json:"missing_detail,omitempty"`
+	// Who pays.
+	Payer Payer `json:"payer"`
+	// With `buyer_address`: the greatest total of a simplified invoice in the hotel's country.
+	SimplifiedTotalMax *Money `json:"simplified_total_max,omitempty"`
+	// Their sum.
+	Total Balance `json:"total"`
+	// Whether the automatic invoice was withheld, because it would have been invalid.
+	Withheld bool `json:"withheld"`
 }
 
 // The charges of a reservation that are on no invoice.
@@ -8892,14 +9872,22 @@ type UninvoicedReservation struct {
 	Total Balance `json:"total"`
 }
 
+// The data of an event of an unknown type.
+type UnknownEventData struct {
+	// The object after the event, as it was sent.
+	Object any `json:"object"`
+}
+
 // A deposit that is due by a date.
 type UnpaidDeposit struct {
 	// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
 	AccountHolder string `json:"account_holder,omitempty"`
-	// The part that is still unpaid.
-	Amount Money `json:"amount"`
+	// The part that is still unpaid, in minor units.
+	Amount int64 `json:"amount"`
 	// Its bank.
 	Bic string `json:"bic,omitempty"`
+	// The currency code (ISO 4217).
+	Currency string `json:"currency"`
 	// The last day to pay.
 	DueOn string `json:"due_on"`
 	// The account.
@@ -8919,7 +9907,7 @@ type User struct {
 	// Whether the email address is verified
 	EmailVerified bool `json:"email_verified"`
 	// Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
-	Hotels []string `json:"hotels"`
+	HotelIds []string `json:"hotel_ids"`
 	// `usr_…`
 	ID string `json:"id"`
 	// The language of mails to the user. Only in your own account
@@ -8948,6 +9936,12 @@ type UserCreate struct {
 	Password string `json:"password"`
 }
 
+// The object after the event.
+type UserEventData struct {
+	// An account.
+	Object EventUser `json:"object"`
+}
+
 // One page of a list.
 type UserPage struct {
 	// The items of this page.
@@ -8962,26 +9956,21 @@ type UserPage struct {
 // The roles of an account.
 type UserRolesUpdate struct {
 	// Whether the user is an administrator
-	Administrator *bool `json:"administrator,omitempty"`
+	Administrator bool `json:"administrator"`
 	// The account's email address
 	Email string `json:"email"`
 	// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
-	Hotels *[]string `json:"hotels,omitempty"`
+	HotelIds []string `json:"hotel_ids"`
 	// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
 	Role *StaffRole `json:"role,omitempty"`
 }
 
 // Changes. Absent members are unchanged.
 type UserUpdate struct {
-	// A new email address, with the current password. A link is mailed to it; the address changes when the link is
-	// opened
-	Email *EmailUpdate `json:"email,omitempty"`
 	// The language of mails to you, a tag of BCP 47 such as `ja`
 	Language *string `json:"language,omitempty"`
 	// A new name
 	Name *string `json:"name,omitempty"`
-	// A new password, with the current one
-	Password *PasswordUpdate `json:"password,omitempty"`
 }
 
 // An attempt at a delivery.
@@ -9076,6 +10065,12 @@ type WebhookEndpointCreate struct {
 	URL string `json:"url"`
 }
 
+// The object after the event.
+type WebhookEndpointEventData struct {
+	// A webhook endpoint.
+	Object EventWebhookEndpoint `json:"object"`
+}
+
 // One page of a list.
 type WebhookEndpointPage struct {
 	// The items of this page.
@@ -9125,10 +10120,11 @@ const (
 	WeekdaySunday    Weekday = "sunday"
 )
 
-// A part of a guest's balance that the property gives up.
+// A part of a guest's balance that the hotel gives up.
 type WriteOffCreate struct {
-	// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
-	Amount Money `json:"amount"`
+	// In minor units, and at most the amount that the payer owes. For `rounding` it can be a part of their credit
+	// instead.
+	Amount int64 `json:"amount"`
 	// The expense.
 	Kind WriteOffKind `json:"kind"`
 	// The booker or a guest. By default the only one with a balance, or else the booker.

@@ -28,15 +28,15 @@ pub struct Accounting {
     /// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
     #[serde(rename = "account_digits", skip_serializing_if = "Option::is_none")]
     pub account_digits: Option<i32>,
-    /// The property's own numbers.
+    /// The hotel's own numbers.
     #[serde(rename = "account_numbers", skip_serializing_if = "Option::is_none")]
     pub account_numbers: Option<Vec<models::AccountNumber>>,
     /// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
-    /// DATEV batches and in the CSV files of German properties, which then use SKR 03. With a chart, a property
-    /// outside Germany is offered DATEV too.
+    /// DATEV batches and in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside
+    /// Germany is offered DATEV too.
     #[serde(rename = "chart", skip_serializing_if = "Option::is_none")]
     pub chart: Option<models::ChartOfAccounts>,
-    /// The number of the property at the tax adviser (Mandantennummer).
+    /// The number of the hotel at the tax adviser (Mandantennummer).
     #[serde(rename = "client_number", skip_serializing_if = "Option::is_none")]
     pub client_number: Option<i32>,
     /// The number of the tax adviser at DATEV (Beraternummer).
@@ -64,18 +64,21 @@ pub struct ActiveRules {
 /// A posting by which staff has lowered a price, taken something back or paid money out.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Adjustment {
-    /// For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+    /// In minor units. For an agreed price it is the reduction of `list_total`, and only then can it be negative.
     #[serde(rename = "amount")]
-    pub amount: models::Balance,
+    pub amount: i64,
     /// The user or client that has posted it.
     #[serde(rename = "by")]
     pub by: String,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
     pub by_name: Option<String>,
     /// The company whose account has it.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
+    /// The currency of `amount` (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// The business date of the posting.
     #[serde(rename = "date")]
     pub date: String,
@@ -109,7 +112,23 @@ pub struct AdjustmentPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// The availability, rates and restrictions of a property.
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AgreePriceParams {
+    /// If true, nothing changes: the response shows the difference
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+crate::values::open_enum! {
+    /// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+    AgreedPriceUnit {
+        Night = "night",
+        Stay = "stay",
+    }
+}
+
+/// The availability, rates and restrictions of a hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ari {
     /// The currency of all amounts.
@@ -173,10 +192,10 @@ pub struct Article {
     /// can be posted with any amount.
     #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
     pub liability: Option<models::Liability>,
-    /// The name on bills; unique among the property's articles and extras.
+    /// The name on bills; unique among the hotel's articles and extras.
     #[serde(rename = "name")]
     pub name: String,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -195,10 +214,10 @@ pub struct ArticleCreate {
     /// can be posted with any amount.
     #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
     pub liability: Option<models::Liability>,
-    /// The name on bills; unique among the property's articles and extras.
+    /// The name on bills; unique among the hotel's articles and extras.
     #[serde(rename = "name")]
     pub name: String,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -216,8 +235,8 @@ pub struct AuditRecord {
     #[serde(rename = "detail")]
     pub detail: String,
     /// Sequence number
-    #[serde(rename = "number")]
-    pub number: i64,
+    #[serde(rename = "record_number")]
+    pub record_number: i64,
     /// The node, group or move that it concerns
     #[serde(rename = "subject")]
     pub subject: String,
@@ -279,6 +298,34 @@ pub struct AuthorizedAppPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AvailabilityEventData {
+    /// The rooms of a type that can be sold.
+    #[serde(rename = "object")]
+    pub object: models::EventAvailability,
+}
+
+/// The number of rooms for sale changed on some nights.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AvailabilityUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::AvailabilityEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// An encrypted archive of all groups at one point in time, on the disk of a node.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Backup {
@@ -288,15 +335,15 @@ pub struct Backup {
     /// When it was begun
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// Why it could not be created, is damaged, or lacks a group
+    #[serde(rename = "error", skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
     /// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
     #[serde(rename = "id")]
     pub id: String,
     /// The node that has it
     #[serde(rename = "node")]
     pub node: String,
-    /// Why it could not be created, is damaged, or lacks a group
-    #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
-    pub problem: Option<String>,
     /// The state of a backup.
     #[serde(rename = "state")]
     pub state: models::BackupState,
@@ -413,6 +460,9 @@ crate::values::open_enum! {
 /// Rooms that are set aside for a group.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Block {
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "allotments")]
+    pub allotments: Vec<models::BlockRooms>,
     /// The hotel's page with the block's dates and rooms, for its guests.
     #[serde(rename = "booking_url")]
     pub booking_url: String,
@@ -437,7 +487,7 @@ pub struct Block {
     /// account or browser. It does not bind staff.
     #[serde(rename = "guest_rooms_max")]
     pub guest_rooms_max: i32,
-    /// The property.
+    /// The hotel.
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// Its id.
@@ -459,9 +509,6 @@ pub struct Block {
     /// When its remaining rooms went back on sale.
     #[serde(rename = "released_at", skip_serializing_if = "Option::is_none")]
     pub released_at: Option<String>,
-    /// The rooms, within 60 nights. Entries for the same room type and night add up.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::BlockRooms>,
     /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
     #[serde(rename = "status")]
     pub status: models::BlockStatus,
@@ -473,6 +520,9 @@ pub struct Block {
 /// Rooms that are set aside for a group.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct BlockCreate {
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "allotments")]
+    pub allotments: Vec<models::BlockRoomsCreate>,
     /// The organiser.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
@@ -494,12 +544,37 @@ pub struct BlockCreate {
     /// The name of the group or the event. Guests who open the booking link see it.
     #[serde(rename = "name")]
     pub name: String,
-    /// The rooms, within 60 nights. Entries for the same room type and night add up.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::BlockRoomsCreate>,
     /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
     #[serde(rename = "status")]
     pub status: models::BlockStatus,
+}
+
+/// A block was added.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::BlockEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockEventData {
+    /// A block, without its name, its code and its rooms.
+    #[serde(rename = "object")]
+    pub object: models::EventBlock,
 }
 
 /// How much a block can cost its organiser.
@@ -548,6 +623,26 @@ pub struct BlockPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// The remaining rooms of a block went back on sale, at its cut-off or earlier.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockReleasedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::BlockEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// Rooms of one type for some nights, at one rate.
@@ -607,6 +702,9 @@ crate::values::open_enum! {
 /// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct BlockUpdate {
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "allotments", skip_serializing_if = "Option::is_none")]
+    pub allotments: Option<Vec<models::BlockRoomsCreate>>,
     /// The organiser.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<Option<String>>,
@@ -628,12 +726,29 @@ pub struct BlockUpdate {
     /// The name of the group or the event. Guests who open the booking link see it.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The rooms, within 60 nights. Entries for the same room type and night add up.
-    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
-    pub rooms: Option<Vec<models::BlockRoomsCreate>>,
     /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<models::BlockStatus>,
+}
+
+/// A block's details changed, such as its status or its cut-off. A pick-up has the events of its reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::BlockEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
@@ -672,7 +787,7 @@ crate::values::open_enum! {
     }
 }
 
-/// The state of a property's books.
+/// The state of a hotel's books.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Books {
     /// Those of the requested period, by date.
@@ -692,6 +807,34 @@ pub struct Books {
     pub test: bool,
 }
 
+/// The night audit has sealed a day of the books.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BusinessDayClosedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::BusinessDayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BusinessDayEventData {
+    /// A closed day of the books.
+    #[serde(rename = "object")]
+    pub object: models::EventBusinessDay,
+}
+
 /// The company or person that an invoice is addressed to.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Buyer {
@@ -707,7 +850,7 @@ pub struct Buyer {
     /// The company or person.
     #[serde(rename = "name")]
     pub name: String,
-    /// Absent in places that have none.
+    /// The postcode, in places that have one.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
     /// The buyer's order number or cost centre.
@@ -727,12 +870,12 @@ pub struct CalendarChange {
     /// The user or client that made it.
     #[serde(rename = "by")]
     pub by: String,
+    /// Counts the changes of the hotel.
+    #[serde(rename = "change_number")]
+    pub change_number: i64,
     /// The first night.
     #[serde(rename = "from")]
     pub from: String,
-    /// Counts the changes of the property.
-    #[serde(rename = "number")]
-    pub number: i64,
     /// The room types.
     #[serde(rename = "room_type_ids")]
     pub room_type_ids: Vec<String>,
@@ -916,9 +1059,12 @@ pub struct CalendarNightPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// Changes to each night of a range. Absent fields are unchanged.
+/// Changes to each night of a range. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarUpdate {
+    /// Whether a price of 0 is meant. Otherwise it is refused.
+    #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
+    pub allow_zero_price: Option<bool>,
     /// Whether these days are closed to arrival.
     #[serde(rename = "closed_to_arrival", skip_serializing_if = "Option::is_none")]
     pub closed_to_arrival: Option<bool>,
@@ -951,6 +1097,17 @@ pub struct CalendarUpdate {
     pub weekdays: Option<Vec<models::Weekday>>,
 }
 
+/// How much an update of calendars changes. Nights that have its values already do not count.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CalendarUpdateResult {
+    /// The number of dates on which any value changes.
+    #[serde(rename = "night_count")]
+    pub night_count: i32,
+    /// The number of room types of which any value changes.
+    #[serde(rename = "room_type_count")]
+    pub room_type_count: i32,
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CancelStayParams {
@@ -963,15 +1120,15 @@ pub struct CancelStayParams {
 /// extras.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CancellationRule {
+    /// The fee as the price of so many first nights.
+    #[serde(rename = "fee_nights", skip_serializing_if = "Option::is_none")]
+    pub fee_nights: Option<i32>,
+    /// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    #[serde(rename = "fee_percent", skip_serializing_if = "Option::is_none")]
+    pub fee_percent: Option<i32>,
     /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     #[serde(rename = "free_until_hours", skip_serializing_if = "Option::is_none")]
     pub free_until_hours: Option<i32>,
-    /// The fee as the price of so many first nights.
-    #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
-    pub penalty_nights: Option<i32>,
-    /// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-    #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
-    pub penalty_percent: Option<i32>,
     /// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
     #[serde(rename = "steps", skip_serializing_if = "Option::is_none")]
     pub steps: Option<Vec<models::CancellationRuleStep>>,
@@ -980,15 +1137,15 @@ pub struct CancellationRule {
 /// A later cancellation fee of a rate plan.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CancellationRuleStep {
+    /// The fee as the price of so many first nights.
+    #[serde(rename = "fee_nights", skip_serializing_if = "Option::is_none")]
+    pub fee_nights: Option<i32>,
+    /// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    #[serde(rename = "fee_percent", skip_serializing_if = "Option::is_none")]
+    pub fee_percent: Option<i32>,
     /// The fee begins this many hours before check-in.
     #[serde(rename = "hours_before")]
     pub hours_before: i32,
-    /// The fee as the price of so many first nights.
-    #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
-    pub penalty_nights: Option<i32>,
-    /// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-    #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
-    pub penalty_percent: Option<i32>,
 }
 
 /// A later cancellation fee.
@@ -998,8 +1155,8 @@ pub struct CancellationStep {
     #[serde(rename = "begins_at")]
     pub begins_at: String,
     /// The fee for all rooms.
-    #[serde(rename = "penalty")]
-    pub penalty: models::Money,
+    #[serde(rename = "fee")]
+    pub fee: models::Money,
 }
 
 /// The cancellation terms.
@@ -1008,12 +1165,12 @@ pub struct CancellationTerms {
     /// Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
     #[serde(rename = "cancellable_until")]
     pub cancellable_until: String,
+    /// The cancellation fee after that.
+    #[serde(rename = "fee")]
+    pub fee: models::Money,
     /// Cancellation is free until this instant; null: never free.
     #[serde(rename = "free_until")]
     pub free_until: Option<String>,
-    /// The cancellation fee after that.
-    #[serde(rename = "penalty")]
-    pub penalty: models::Money,
     /// Higher fees that begin later, the earliest first. Omitted if there are none.
     #[serde(rename = "steps", skip_serializing_if = "Option::is_none")]
     pub steps: Option<Vec<models::CancellationStep>>,
@@ -1052,8 +1209,8 @@ pub struct CashDay {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CashDayMethod {
     /// The method, as in reports.
-    #[serde(rename = "paid_by")]
-    pub paid_by: String,
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
     /// The payments, in minor units.
     #[serde(rename = "received_amount")]
     pub received_amount: i64,
@@ -1068,7 +1225,7 @@ pub struct CashDayPerson {
     /// The user or client, if that is known.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
     pub by_name: Option<String>,
     /// The differences of counts, in minor units; negative if cash was short.
@@ -1100,7 +1257,7 @@ pub struct CashEntry {
     /// The user or client that has handled the cash, if that is known.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
     pub by_name: Option<String>,
     /// The company of a payment or a refund.
@@ -1109,6 +1266,9 @@ pub struct CashEntry {
     /// The business date.
     #[serde(rename = "date")]
     pub date: String,
+    /// From 1, without gaps.
+    #[serde(rename = "entry_number")]
+    pub entry_number: i64,
     /// For a `count`: the cash that the drawer should have had, in minor units.
     #[serde(rename = "expected_amount", skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<i64>,
@@ -1117,21 +1277,18 @@ pub struct CashEntry {
     /// follows that of a reservation, a company or a sale.
     #[serde(rename = "kind")]
     pub kind: models::CashEntryKind,
-    /// From 1, without gaps.
-    #[serde(rename = "number")]
-    pub number: i64,
     /// The text that staff has given.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     /// The reservation of a payment or a refund.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
-    /// The `number` of its reversal.
-    #[serde(rename = "reversed_by", skip_serializing_if = "Option::is_none")]
-    pub reversed_by: Option<i64>,
-    /// The `number` of the entry that it reverses.
-    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
-    pub reverses: Option<i64>,
+    /// Its reversal.
+    #[serde(rename = "reversed_by_entry_number", skip_serializing_if = "Option::is_none")]
+    pub reversed_by_entry_number: Option<i64>,
+    /// The entry that it reverses.
+    #[serde(rename = "reverses_entry_number", skip_serializing_if = "Option::is_none")]
+    pub reverses_entry_number: Option<i64>,
     /// The sale of a payment.
     #[serde(rename = "sale_number", skip_serializing_if = "Option::is_none")]
     pub sale_number: Option<i32>,
@@ -1140,12 +1297,14 @@ pub struct CashEntry {
 /// An entry that staff makes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CashEntryCreate {
-    /// In the currency of the property. For a `count`, all cash in the drawer.
+    /// In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
-    /// `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
+    pub amount: i64,
+    /// The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out`
+    /// goes to the safe or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count`
+    /// states the cash in the drawer.
     #[serde(rename = "kind")]
-    pub kind: models::CashEntryKind,
+    pub kind: models::ManualCashKind,
     /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -1183,7 +1342,7 @@ pub struct CashEntryPage {
 }
 
 crate::values::open_enum! {
-    /// Whether a property records payments in cash: `on` or `off`.
+    /// Whether a hotel records payments in cash: `on` or `off`.
     CashPayments {
         On = "on",
         Off = "off",
@@ -1213,7 +1372,7 @@ pub struct ChannelAmounts {
     /// The tourist tax within that price.
     #[serde(rename = "included_tourist_tax", skip_serializing_if = "Option::is_none")]
     pub included_tourist_tax: Option<models::Money>,
-    /// The amount that was paid to the property at the channel manager.
+    /// The amount that was paid to the hotel at the channel manager.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
     pub paid: Option<models::Money>,
     /// The price of all its rooms.
@@ -1251,7 +1410,7 @@ pub struct ChannelConnection {
     /// Absent while exchanges succeed.
     #[serde(rename = "failure", skip_serializing_if = "Option::is_none")]
     pub failure: Option<models::ChannelFailure>,
-    /// The properties of the account at the channel manager, as they were last read.
+    /// The listings of the account at the channel manager, as they were last read.
     #[serde(rename = "listings")]
     pub listings: Vec<models::ChannelListing>,
     /// Absent until rooms are mapped.
@@ -1293,7 +1452,7 @@ pub struct ChannelConnectionUpdate {
     /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// Replaces the whole mapping. Its property changes only while the connection is off.
+    /// Replaces the whole mapping. Its listing changes only while the connection is off.
     #[serde(rename = "mapping", skip_serializing_if = "Option::is_none")]
     pub mapping: Option<models::ChannelMapping>,
 }
@@ -1356,6 +1515,9 @@ pub struct ChannelDelivery {
     /// The extras in the total. Omitted if there are none.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::BookedExtra>>,
+    /// The fee of a cancellation, a no-show or an early departure.
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
     /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
     /// rest.
     #[serde(rename = "fee_if_cancelled_now", skip_serializing_if = "Option::is_none")]
@@ -1363,7 +1525,7 @@ pub struct ChannelDelivery {
     /// The guest of a reservation.
     #[serde(rename = "guest", skip_serializing_if = "Option::is_none")]
     pub guest: Option<models::ReservationGuest>,
-    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+    /// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
     /// `reservations:read`.
     #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
     pub guest_id: Option<String>,
@@ -1404,9 +1566,6 @@ pub struct ChannelDelivery {
     /// staff, and omitted if there is none.
     #[serde(rename = "payout_due", skip_serializing_if = "Option::is_none")]
     pub payout_due: Option<models::Money>,
-    /// The fee of a cancellation, a no-show or an early departure.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
     /// The promotion code whose discount the prices have.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
@@ -1453,6 +1612,9 @@ pub struct ChannelDelivery {
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[serde(rename = "taxes_at_hotel", skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
+    /// Whether it was made with a test bank, or at a demo hotel.
+    #[serde(rename = "test", skip_serializing_if = "Option::is_none")]
+    pub test: Option<bool>,
     /// The hotel's time zone.
     #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
@@ -1595,7 +1757,7 @@ crate::values::open_enum! {
     }
 }
 
-/// A property at the channel manager.
+/// A hotel at the channel manager.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelListing {
     /// Unless it is the hotel's currency, no price is sent.
@@ -1604,12 +1766,12 @@ pub struct ChannelListing {
     /// Its id there.
     #[serde(rename = "external_id")]
     pub external_id: String,
+    /// Its room types.
+    #[serde(rename = "external_rooms")]
+    pub external_rooms: Vec<models::ChannelListingRoom>,
     /// Its name there.
     #[serde(rename = "name")]
     pub name: String,
-    /// Its room types.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::ChannelListingRoom>,
 }
 
 /// A rate of a room at the channel manager.
@@ -1640,7 +1802,7 @@ pub struct ChannelListingRoom {
     pub rates: Vec<models::ChannelListingRate>,
 }
 
-/// The room types and rate plans that a property at the channel manager sells.
+/// The room types and rate plans that a listing at the channel manager sells.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMapping {
     /// One of the connection's `listings`.
@@ -1648,16 +1810,16 @@ pub struct ChannelMapping {
     pub external_id: String,
     /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
     /// first.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::ChannelRoomMapping>,
+    #[serde(rename = "room_mappings")]
+    pub room_mappings: Vec<models::ChannelRoomMapping>,
 }
 
 /// The latest message about a portal's booking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMessage {
     /// Its amounts as they were read.
-    #[serde(rename = "amounts")]
-    pub amounts: models::ChannelAmounts,
+    #[serde(rename = "booking_amounts")]
+    pub booking_amounts: models::ChannelAmounts,
     /// Whether the portal has cancelled it.
     #[serde(rename = "cancelled")]
     pub cancelled: bool,
@@ -1703,11 +1865,8 @@ crate::values::open_enum! {
     /// A way to resolve a message.
     ChannelMessageAction {
         Dismiss = "dismiss",
-        MapRoom = "map_room",
-        SetRate = "set_rate",
         KeepDesk = "keep_desk",
         TakeChannel = "take_channel",
-        Accept = "accept",
         SameBooking = "same_booking",
         OtherBooking = "other_booking",
     }
@@ -1728,31 +1887,38 @@ pub struct ChannelMessagePage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// The answer to a problem of a message.
+/// A rate of exchange.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMessageRate {
+    /// Any amount in the portal's currency, such as 100.00.
+    #[serde(rename = "channel_price")]
+    pub channel_price: models::Money,
+    /// Its value in the hotel's currency.
+    #[serde(rename = "hotel_price")]
+    pub hotel_price: models::Money,
+}
+
+/// A choice among the answers that a message offers.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMessageResolve {
     /// `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered
-    /// by hand. `accept` answers its `doubts`; an unknown status then counts as confirmed.
+    /// by hand.
     #[serde(rename = "action")]
     pub action: models::ChannelMessageAction,
-    /// For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
-    #[serde(rename = "amounts", skip_serializing_if = "Option::is_none")]
-    pub amounts: Option<models::ChannelAmounts>,
-    /// For `set_rate`: any amount in the portal's currency, such as 100.00.
-    #[serde(rename = "channel_price", skip_serializing_if = "Option::is_none")]
-    pub channel_price: Option<models::Money>,
-    /// For `set_rate`: its value in the property's currency.
-    #[serde(rename = "hotel_price", skip_serializing_if = "Option::is_none")]
-    pub hotel_price: Option<models::Money>,
-    /// For `same_booking` and `other_booking`: that of the problem.
+    /// The import that `same_booking` or `other_booking` is about: a message can resemble several.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
-    /// For `map_room`: that of the problem.
-    #[serde(rename = "room_code", skip_serializing_if = "Option::is_none")]
-    pub room_code: Option<String>,
-    /// For `map_room`: the property's room type.
-    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
-    pub room_type_id: Option<String>,
+}
+
+/// The room type of a portal's room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMessageRoom {
+    /// That of the problem.
+    #[serde(rename = "room_code")]
+    pub room_code: String,
+    /// The hotel's room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
 }
 
 crate::values::open_enum! {
@@ -1779,8 +1945,8 @@ pub struct ChannelPreview {
     #[serde(rename = "mapping")]
     pub mapping: models::ChannelMapping,
     /// The mapped rooms.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::ChannelPreviewRoom>,
+    #[serde(rename = "room_previews")]
+    pub room_previews: Vec<models::ChannelPreviewRoom>,
 }
 
 /// What the channel manager's current and future bookings will become.
@@ -1792,7 +1958,7 @@ pub struct ChannelPreviewBookings {
     /// Those that it has, for example from an import. They are updated.
     #[serde(rename = "known_count")]
     pub known_count: i32,
-    /// Those that the property does not have yet.
+    /// Those that the hotel does not have yet.
     #[serde(rename = "new_count")]
     pub new_count: i32,
     /// The first 200 pairs of those.
@@ -1927,7 +2093,8 @@ crate::values::open_enum! {
     }
 }
 
-/// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+/// The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan
+/// with prices by occupancy is mapped to several.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelRateMapping {
     /// The rate at the channel manager.
@@ -1967,10 +2134,10 @@ pub struct ChannelReservation {
     /// The guest. No mail is sent.
     #[serde(rename = "guest")]
     pub guest: models::ChannelGuest,
-    /// The tourist tax within the totals. It replaces the property's own.
+    /// The tourist tax within the totals. It replaces the hotel's own.
     #[serde(rename = "included_tourist_tax", skip_serializing_if = "Option::is_none")]
     pub included_tourist_tax: Option<models::Money>,
-    /// The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+    /// The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as
     /// before if there are no `stays`.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
     pub paid: Option<models::Money>,
@@ -1990,7 +2157,7 @@ pub struct ChannelReservation {
     #[serde(rename = "stays")]
     pub stays: Vec<models::ChannelStay>,
     /// `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays
-    /// it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+    /// it to the authority, and the totals do not contain it. By default it is as in the hotel's own prices.
     #[serde(rename = "tourist_tax", skip_serializing_if = "Option::is_none")]
     pub tourist_tax: Option<models::ChannelTouristTax>,
     /// Whether the hotel charges a virtual card of the portal, and not the guest. It overrides `paid_at_channel`.
@@ -2022,9 +2189,9 @@ pub struct ChannelRoomMapping {
 crate::values::open_enum! {
     /// The status of a reservation at its portal.
     ChannelStatus {
+        Requested = "requested",
         Confirmed = "confirmed",
         Cancelled = "cancelled",
-        Requested = "requested",
         NoShow = "no_show",
     }
 }
@@ -2049,13 +2216,13 @@ pub struct ChannelStay {
     pub guest_name: Option<String>,
     /// The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by
     /// default equally.
-    #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
-    pub nights: Option<Vec<i64>>,
+    #[serde(rename = "night_amounts", skip_serializing_if = "Option::is_none")]
+    pub night_amounts: Option<Vec<i64>>,
     /// The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room
     /// type.
     #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
     pub rate_plan_id: Option<String>,
-    /// The room type. If the property has none with this id, staff maps it.
+    /// The room type. If the hotel has none with this id, staff maps it.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
@@ -2427,15 +2594,15 @@ pub struct ClusterBalancingUpdate {
 /// The result of a check
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ClusterCheck {
+    /// Number of groups that were checked
+    #[serde(rename = "checked_group_count")]
+    pub checked_group_count: i32,
     /// The group that is being checked
     #[serde(rename = "checking", skip_serializing_if = "Option::is_none")]
     pub checking: Option<String>,
-    /// Number of groups that were checked
-    #[serde(rename = "groups")]
-    pub groups: i32,
     /// Number of all groups
-    #[serde(rename = "groups_total")]
-    pub groups_total: i32,
+    #[serde(rename = "group_count")]
+    pub group_count: i32,
     /// Present while the check is in progress: repeat the request with this `id`
     #[serde(rename = "next_id", skip_serializing_if = "Option::is_none")]
     pub next_id: Option<String>,
@@ -2443,8 +2610,8 @@ pub struct ClusterCheck {
     #[serde(rename = "not_checked")]
     pub not_checked: Vec<String>,
     /// Number of replicas that were compared
-    #[serde(rename = "replicas")]
-    pub replicas: i32,
+    #[serde(rename = "replica_count")]
+    pub replica_count: i32,
     /// Number of rows that were read on a replica of each group
     #[serde(rename = "rows")]
     pub rows: i64,
@@ -2556,15 +2723,12 @@ pub struct ClusterNode {
     /// Free disk space in bytes
     #[serde(rename = "disk_free_bytes", skip_serializing_if = "Option::is_none")]
     pub disk_free_bytes: Option<i64>,
-    /// Number of replicas
-    #[serde(rename = "groups")]
-    pub groups: i32,
     /// Labels for placement rules
     #[serde(rename = "labels")]
     pub labels: Vec<String>,
     /// Number of groups that it leads
-    #[serde(rename = "leaders")]
-    pub leaders: i32,
+    #[serde(rename = "leader_count")]
+    pub leader_count: i32,
     /// Address for other nodes
     #[serde(rename = "link_address", skip_serializing_if = "Option::is_none")]
     pub link_address: Option<String>,
@@ -2574,6 +2738,9 @@ pub struct ClusterNode {
     /// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
     #[serde(rename = "quorum")]
     pub quorum: String,
+    /// Number of replicas
+    #[serde(rename = "replica_count")]
+    pub replica_count: i32,
     /// Restarts of its replicas after failures
     #[serde(rename = "restarts")]
     pub restarts: i64,
@@ -2856,7 +3023,7 @@ pub struct ClusterVacuum {
     pub postponed: Vec<String>,
 }
 
-/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+/// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Company {
     /// Whether it can get new reservations.
@@ -2885,7 +3052,7 @@ pub struct Company {
     /// The address of its accounts department. Its invoices and credit notes are mailed to it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The property.
+    /// The hotel.
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// `com_…`
@@ -2894,7 +3061,7 @@ pub struct Company {
     /// The kind of its business.
     #[serde(rename = "kind")]
     pub kind: models::CompanyKind,
-    /// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    /// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// The name on its invoices.
@@ -2909,7 +3076,7 @@ pub struct Company {
     /// Absent in places that have none.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    /// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
     /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
@@ -2918,6 +3085,9 @@ pub struct Company {
     /// The private rate plans that it can book, besides the public ones.
     #[serde(rename = "rate_plan_ids")]
     pub rate_plan_ids: Vec<String>,
+    /// When its details were last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
     /// The VAT id with its country prefix, or another tax number.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
@@ -2952,10 +3122,10 @@ pub struct CompanyAccount {
 /// The part of a payment or a write-off that settles another entry.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyAllocation {
-    /// The part.
+    /// The part, in minor units of the entry's currency.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
-    /// The `number` of the other entry.
+    pub amount: i64,
+    /// The other entry.
     #[serde(rename = "entry_number")]
     pub entry_number: i64,
     /// The invoice; absent if neither entry is one.
@@ -2986,7 +3156,7 @@ pub struct CompanyCommission {
     pub to: String,
 }
 
-/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+/// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyCreate {
     /// Whether it can get new reservations.
@@ -3018,7 +3188,7 @@ pub struct CompanyCreate {
     /// The kind of its business.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<models::CompanyKind>,
-    /// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    /// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// The name on its invoices.
@@ -3033,7 +3203,7 @@ pub struct CompanyCreate {
     /// Absent in places that have none.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    /// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
     /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
@@ -3047,30 +3217,56 @@ pub struct CompanyCreate {
     pub vat_id: Option<String>,
 }
 
+/// A company was added.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::CompanyEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// An entry of a company's account.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyEntry {
     /// The entries that it settles, or that settle it.
     #[serde(rename = "allocations")]
     pub allocations: Vec<models::CompanyAllocation>,
-    /// Positive if it raises the company's debt.
+    /// In minor units; positive if it raises the company's debt.
     #[serde(rename = "amount")]
-    pub amount: models::Balance,
+    pub amount: i64,
     /// The user or client that posted it.
     #[serde(rename = "by")]
     pub by: String,
-    /// The `number` of the entry that has cancelled this one.
+    /// The entry that has cancelled this one.
     #[serde(rename = "cancelled_by_entry_number", skip_serializing_if = "Option::is_none")]
     pub cancelled_by_entry_number: Option<i64>,
-    /// The `number` of the entry that this one cancels.
+    /// The entry that this one cancels.
     #[serde(rename = "cancels_entry_number", skip_serializing_if = "Option::is_none")]
     pub cancels_entry_number: Option<i64>,
+    /// The currency code (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// The local date of its posting.
     #[serde(rename = "date")]
     pub date: String,
     /// The date by which an invoice is to be paid.
     #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
     pub due_on: Option<String>,
+    /// Counts the entries of the account, from 1.
+    #[serde(rename = "entry_number")]
+    pub entry_number: i64,
     /// The invoice or the credit note.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
@@ -3080,15 +3276,12 @@ pub struct CompanyEntry {
     /// The kind of the entry.
     #[serde(rename = "kind")]
     pub kind: models::CompanyEntryKind,
-    /// How a payment was made.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
-    /// Counts the entries of the account, from 1.
-    #[serde(rename = "number")]
-    pub number: i64,
     /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     #[serde(rename = "open")]
     pub open: models::Balance,
+    /// How a payment was made.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
     /// Why it was written off or reversed.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -3129,6 +3322,14 @@ pub struct CompanyEntryReverse {
     /// An erasure keeps it, so it must not name a guest.
     #[serde(rename = "reason")]
     pub reason: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyEventData {
+    /// A company, without its details.
+    #[serde(rename = "object")]
+    pub object: models::EventCompany,
 }
 
 /// The charges to invoice.
@@ -3176,22 +3377,19 @@ pub struct CompanyPaymentAllocate {
     pub invoice_ids: Option<Vec<String>>,
 }
 
-/// Money that a company has paid, or that it has got back.
+/// Money that a company has paid.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyPaymentCreate {
-    /// In the currency of the property.
+    /// In minor units of the hotel's currency.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest
     /// first.
     #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
     pub invoice_ids: Option<Vec<String>>,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
-    /// Records a refund instead: the property has paid this much of the company's credit back to it.
-    #[serde(rename = "pay_out", skip_serializing_if = "Option::is_none")]
-    pub pay_out: Option<bool>,
+    /// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
     /// The text of the transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -3200,22 +3398,70 @@ pub struct CompanyPaymentCreate {
     pub value_date: Option<String>,
 }
 
-/// A portal's payout, a payment net of commission, or commission that the property has paid.
+/// A company's payment, a refund of its credit, a write-off, or the reversal of one was recorded.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPaymentCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::CompanyPaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPaymentEventData {
+    /// A company's payment, refund or write-off, or the reversal of one.
+    #[serde(rename = "object")]
+    pub object: models::EventCompanyPayment,
+}
+
+/// A company's payment settles other invoices, or was refunded or reversed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPaymentUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::CompanyPaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A portal's payout, a payment net of commission, or commission that the hotel has paid.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyPayoutCreate {
-    /// In the currency of the property.
+    /// In minor units of the hotel's currency.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
-    /// `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
-    /// The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+    pub amount: i64,
+    /// The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
     #[serde(rename = "pay_out", skip_serializing_if = "Option::is_none")]
     pub pay_out: Option<bool>,
+    /// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
     /// The text of the transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The day on which the money moved, today at the latest.
+    /// The day on which the money moved, today at the latest. The entry is posted today all the same.
     #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
     pub value_date: Option<String>,
 }
@@ -3244,13 +3490,30 @@ pub struct CompanyReceivables {
     pub name: String,
 }
 
-/// The amounts between the property and a portal or an agent for one reservation.
+/// Credit that the hotel has paid back to a company.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyRefundCreate {
+    /// In minor units of the hotel's currency.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
+    /// The text of the transfer.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The day on which the money moved, today at the latest. The entry is posted today all the same.
+    #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
+    pub value_date: Option<String>,
+}
+
+/// The amounts between the hotel and a portal or an agent for one reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyReservationItem {
     /// The amount that the portal collects. It is negative if that has fallen since a settlement.
     #[serde(rename = "collected")]
     pub collected: models::Balance,
-    /// The commission that the property owes.
+    /// The commission that the hotel owes.
     #[serde(rename = "commission")]
     pub commission: models::Balance,
     /// The reservation.
@@ -3321,7 +3584,7 @@ pub struct CompanyUpdate {
     /// The kind of its business.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<models::CompanyKind>,
-    /// The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    /// The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<Option<String>>,
     /// The name on its invoices.
@@ -3336,7 +3599,7 @@ pub struct CompanyUpdate {
     /// Absent in places that have none.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<Option<String>>,
-    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    /// The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<Option<String>>,
     /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
@@ -3350,13 +3613,33 @@ pub struct CompanyUpdate {
     pub vat_id: Option<Option<String>>,
 }
 
-/// An amount that the property gives up.
+/// A company's details changed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::CompanyEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// An amount that the hotel gives up.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyWriteOffCreate {
-    /// At most its open amount, in the currency of the property.
+    /// At most its open amount, in minor units of the hotel's currency.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
-    /// The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+    pub amount: i64,
+    /// One of the account's `open_items`: an invoice, or a payment with credit.
     #[serde(rename = "entry_number")]
     pub entry_number: i64,
     /// The expense. Credit can only be written off as `rounding`.
@@ -3373,6 +3656,17 @@ pub struct ConfigureClusterParams {
     /// Return the changes without applying them
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
+}
+
+/// An article that guests have taken.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ConsumedArticle {
+    /// The article.
+    #[serde(rename = "extra_id")]
+    pub extra_id: String,
+    /// How many of it.
+    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
+    pub quantity: Option<i32>,
 }
 
 /// The name of a guest, and the ways to reach them.
@@ -3404,55 +3698,27 @@ pub struct ContactDetails {
     pub postcode: Option<String>,
 }
 
+/// The reason for a correction.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CorrectionReason {
+    /// Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
 /// Credit that moves to another reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CreditMove {
-    /// In the payment's currency. By default the payer's credit, as far as the payment reaches.
+    /// In minor units of the payment's currency. By default the payer's credit, as far as the payment reaches.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
-    /// The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+    pub amount: Option<i64>,
+    /// The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
 }
 
-/// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct CreditNote {
-    /// The amount of the refund.
-    #[serde(rename = "amount")]
-    pub amount: models::Money,
-    /// When it was issued.
-    #[serde(rename = "issued_at")]
-    pub issued_at: String,
-    /// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
-    /// `CN-20270601093000-000001`.
-    #[serde(rename = "number")]
-    pub number: String,
-    /// The refund that it documents.
-    #[serde(rename = "refund_id")]
-    pub refund_id: String,
-    /// The refund receipt that this one reverses, because the bank returned the money of the refund.
-    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
-    pub reverses: Option<String>,
-}
-
-/// One page of a list.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct CreditNotePage {
-    /// The items of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::CreditNote>,
-    /// The cursor of the next page; null after the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-    /// again later, from the first page.
-    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
-    pub unreachable: Option<Vec<String>>,
-}
-
 crate::values::open_enum! {
-    /// The order of day, month and year.
+    /// The meaning of `01/02/2027`.
     DateOrder {
         Dmy = "dmy",
         Mdy = "mdy",
@@ -3460,7 +3726,7 @@ crate::values::open_enum! {
 }
 
 crate::values::open_enum! {
-    /// The sign before the decimals of an amount.
+    /// The sign before the decimals, which decides the meaning of `1,200`.
     DecimalMark {
         Point = "point",
         Comma = "comma",
@@ -3473,6 +3739,14 @@ pub struct DecommissionNodeParams {
     /// Only return the plan
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
+}
+
+/// Another due date of a deposit.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DepositExtend {
+    /// The last day to pay it, from today to the check-in date.
+    #[serde(rename = "deposit_due_on")]
+    pub deposit_due_on: String,
 }
 
 /// The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
@@ -3488,9 +3762,9 @@ pub struct Derivation {
     /// `-10` for 10 % less.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
-    /// The reference or the name of a rate plan of the same room type. It may be off sale.
-    #[serde(rename = "rate_plan")]
-    pub rate_plan: String,
+    /// The name of a rate plan of the same room type, or its reference. It may be off sale.
+    #[serde(rename = "rate_plan_name")]
+    pub rate_plan_name: String,
 }
 
 /// A guest for whom staff books.
@@ -3499,7 +3773,7 @@ pub struct DeskGuest {
     /// The country of residence (ISO 3166-1 alpha-2), for statistics.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
-    /// The email address; without one, no mails are sent.
+    /// The email address, which receives the confirmation. Without one, no mails are sent.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The language of mails and documents, a tag of BCP 47 such as `ja`. English without one.
@@ -3513,16 +3787,6 @@ pub struct DeskGuest {
     pub phone: Option<String>,
 }
 
-crate::values::open_enum! {
-    /// How a guest for whom staff books pays.
-    DeskPaymentPlace {
-        Card = "card",
-        AtHotel = "at_hotel",
-        Link = "link",
-        Deposit = "deposit",
-    }
-}
-
 /// A reservation that staff makes for a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskReservationCreate {
@@ -3530,19 +3794,19 @@ pub struct DeskReservationCreate {
     /// `refunds:write`.
     #[serde(rename = "agreed_price", skip_serializing_if = "Option::is_none")]
     pub agreed_price: Option<models::Money>,
-    /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    /// The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
     #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
     pub cancellation_policy: Option<String>,
     /// The company that it is for; by default that of the offer. If the company pays the room, the reservation is
     /// confirmed without a payment or a deposit.
     #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
     pub company_id: Option<String>,
-    /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
+    /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment_mode` is
     /// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
     /// reports count no night.
     #[serde(rename = "day_use", skip_serializing_if = "Option::is_none")]
     pub day_use: Option<bool>,
-    /// The last day to pay the deposit, from today to the check-in date. By default after the property's
+    /// The last day to pay the deposit, from today to the check-in date. By default after the hotel's
     /// `transfer_days`.
     #[serde(rename = "deposit_due_on", skip_serializing_if = "Option::is_none")]
     pub deposit_due_on: Option<String>,
@@ -3564,25 +3828,25 @@ pub struct DeskReservationCreate {
     /// less than was paid, the payment stays a finding.
     #[serde(rename = "lost_reservation_id", skip_serializing_if = "Option::is_none")]
     pub lost_reservation_id: Option<String>,
-    /// The sealed offer. Required without `stays`.
+    /// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
     /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
-    /// is mailed an offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+    /// is mailed an offer, and accepts it as `payment_mode` says. A reservation for 0 is confirmed all the same.
     #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
     pub option_until: Option<String>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     #[serde(rename = "override_reason", skip_serializing_if = "Option::is_none")]
     pub override_reason: Option<String>,
     /// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the
-    /// amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. `link`:
-    /// the same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival.
-    /// `card`: held until it is paid.
-    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
-    pub payment: Option<models::DeskPaymentPlace>,
-    /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<String>,
+    /// amount that the terms ask for in advance is due by a date, by transfer if the hotel has an IBAN. `link`: the
+    /// same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival. `card`:
+    /// held until it is paid.
+    #[serde(rename = "payment_mode", skip_serializing_if = "Option::is_none")]
+    pub payment_mode: Option<models::PaymentMode>,
+    /// The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    #[serde(rename = "payment_terms_name", skip_serializing_if = "Option::is_none")]
+    pub payment_terms_name: Option<String>,
     /// The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory
     /// charges and no deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a
     /// block. It can overbook the hotel: list its offers with `include_sold_out`.
@@ -3598,7 +3862,7 @@ pub struct DeskReservationCreate {
     /// booked: 409 `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
     #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
     pub room_id: Option<String>,
-    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
 }
@@ -3615,7 +3879,7 @@ pub struct Destination {
     /// The number of hotels that can be booked there. Omitted for a hotel.
     #[serde(rename = "hotel_count", skip_serializing_if = "Option::is_none")]
     pub hotel_count: Option<i32>,
-    /// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    /// The id. Pass that of a city or a region as `city` to `GET /v1/search/hotels`.
     #[serde(rename = "id")]
     pub id: String,
     /// The kind of a destination.
@@ -3659,15 +3923,18 @@ pub struct DestinationPage {
 /// A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Dispute {
-    /// The disputed amount.
+    /// The disputed amount, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
     #[serde(rename = "bank_reference")]
     pub bank_reference: String,
     /// When it was opened.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The currency code (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// Whether the bank has taken the amount from the hotel's balance.
     #[serde(rename = "funds_withdrawn")]
     pub funds_withdrawn: bool,
@@ -3695,7 +3962,8 @@ pub struct DisputeDecision {
 }
 
 crate::values::open_enum! {
-    /// How the bank has decided a dispute.
+    /// How the bank has decided a dispute: if it is `won`, the hotel keeps the money; if it is `lost`, the cardholder
+    /// does.
     DisputeOutcome {
         Won = "won",
         Lost = "lost",
@@ -3734,10 +4002,10 @@ pub struct DrainNodeParams {
 
 /// A new email address.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct EmailUpdate {
+pub struct EmailChange {
     /// The new email address
-    #[serde(rename = "new")]
-    pub new: String,
+    #[serde(rename = "email")]
+    pub email: String,
     /// The current password
     #[serde(rename = "password")]
     pub password: String,
@@ -3783,7 +4051,7 @@ pub struct Enquiry {
     /// When it is deleted without an answer: after 14 days, or at the end of its day of arrival.
     #[serde(rename = "expires_at")]
     pub expires_at: String,
-    /// The property.
+    /// The hotel.
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// `enq_…`
@@ -3870,30 +4138,289 @@ pub struct EnquiryPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// An event.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Event {
-    /// When it happened.
-    #[serde(rename = "created_at")]
-    pub created_at: String,
-    /// The object.
-    #[serde(rename = "data")]
-    pub data: models::EventData,
-    /// `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
-    #[serde(rename = "id")]
-    pub id: String,
-    /// The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not
-    /// recognise.
-    #[serde(rename = "type")]
-    pub r#type: String,
+crate::values::events! {
+    AvailabilityUpdated(AvailabilityUpdatedEvent) = "availability.updated",
+    BlockCreated(BlockCreatedEvent) = "block.created",
+    BlockReleased(BlockReleasedEvent) = "block.released",
+    BlockUpdated(BlockUpdatedEvent) = "block.updated",
+    BusinessDayClosed(BusinessDayClosedEvent) = "business_day.closed",
+    CompanyCreated(CompanyCreatedEvent) = "company.created",
+    CompanyUpdated(CompanyUpdatedEvent) = "company.updated",
+    CompanyPaymentCreated(CompanyPaymentCreatedEvent) = "company_payment.created",
+    CompanyPaymentUpdated(CompanyPaymentUpdatedEvent) = "company_payment.updated",
+    FeedGap(FeedGapEvent) = "feed.gap",
+    FolioLinesPosted(FolioLinesPostedEvent) = "folio.lines_posted",
+    GuestCreated(GuestCreatedEvent) = "guest.created",
+    GuestDeleted(GuestDeletedEvent) = "guest.deleted",
+    GuestMerged(GuestMergedEvent) = "guest.merged",
+    GuestUpdated(GuestUpdatedEvent) = "guest.updated",
+    HotelCreated(HotelCreatedEvent) = "hotel.created",
+    HotelUpdated(HotelUpdatedEvent) = "hotel.updated",
+    InvoiceCreated(InvoiceCreatedEvent) = "invoice.created",
+    InvoiceUpdated(InvoiceUpdatedEvent) = "invoice.updated",
+    PaymentCreated(PaymentCreatedEvent) = "payment.created",
+    PaymentDisputeLost(PaymentDisputeLostEvent) = "payment.dispute_lost",
+    PaymentDisputeUpdated(PaymentDisputeUpdatedEvent) = "payment.dispute_updated",
+    PaymentDisputeWon(PaymentDisputeWonEvent) = "payment.dispute_won",
+    PaymentDisputed(PaymentDisputedEvent) = "payment.disputed",
+    PaymentFailed(PaymentFailedEvent) = "payment.failed",
+    PaymentRequiresAction(PaymentRequiresActionEvent) = "payment.requires_action",
+    PaymentSucceeded(PaymentSucceededEvent) = "payment.succeeded",
+    PaymentUpdated(PaymentUpdatedEvent) = "payment.updated",
+    RatesUpdated(RatesUpdatedEvent) = "rates.updated",
+    RefundCreated(RefundCreatedEvent) = "refund.created",
+    RefundFailed(RefundFailedEvent) = "refund.failed",
+    RefundSucceeded(RefundSucceededEvent) = "refund.succeeded",
+    ReservationCancelled(ReservationCancelledEvent) = "reservation.cancelled",
+    ReservationCheckedIn(ReservationCheckedInEvent) = "reservation.checked_in",
+    ReservationCheckedOut(ReservationCheckedOutEvent) = "reservation.checked_out",
+    ReservationConfirmed(ReservationConfirmedEvent) = "reservation.confirmed",
+    ReservationCreated(ReservationCreatedEvent) = "reservation.created",
+    ReservationExpired(ReservationExpiredEvent) = "reservation.expired",
+    ReservationNoShow(ReservationNoShowEvent) = "reservation.no_show",
+    ReservationUpdated(ReservationUpdatedEvent) = "reservation.updated",
+    RoomCreated(RoomCreatedEvent) = "room.created",
+    RoomDeleted(RoomDeletedEvent) = "room.deleted",
+    RoomUpdated(RoomUpdatedEvent) = "room.updated",
+    SaleCreated(SaleCreatedEvent) = "sale.created",
+    SaleReversed(SaleReversedEvent) = "sale.reversed",
+    StayCancelled(StayCancelledEvent) = "stay.cancelled",
+    StayCheckedIn(StayCheckedInEvent) = "stay.checked_in",
+    StayCheckedOut(StayCheckedOutEvent) = "stay.checked_out",
+    StayNoShow(StayNoShowEvent) = "stay.no_show",
+    StayUpdated(StayUpdatedEvent) = "stay.updated",
+    UserCreated(UserCreatedEvent) = "user.created",
+    UserDeleted(UserDeletedEvent) = "user.deleted",
+    UserUpdated(UserUpdatedEvent) = "user.updated",
+    WebhookEndpointTest(WebhookEndpointTestEvent) = "webhook_endpoint.test",
 }
 
-/// The data of an event.
+/// The rooms of a type that can be sold.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct EventData {
-    /// The object after the event.
+pub struct EventAvailability {
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Consecutive nights that include those which have changed.
+    #[serde(rename = "nights")]
+    pub nights: Vec<models::EventAvailabilityNight>,
+    /// The kind of object.
     #[serde(rename = "object")]
-    pub object: models::EventObject,
+    pub object: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// The rooms that can be sold on a night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventAvailabilityNight {
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The number of rooms; 0 while the night is not sold.
+    #[serde(rename = "rooms_left")]
+    pub rooms_left: i32,
+}
+
+/// A block, without its name, its code and its rooms.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventBlock {
+    /// The first check-in date.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The last check-out date.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The last day on which it keeps its rooms.
+    #[serde(rename = "cut_off")]
+    pub cut_off: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The status.
+    #[serde(rename = "status")]
+    pub status: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// A closed day of the books.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventBusinessDay {
+    /// Its date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The number of its entries in the journal.
+    #[serde(rename = "entry_count")]
+    pub entry_count: i64,
+    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    #[serde(rename = "hash")]
+    pub hash: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// A company, without its details.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventCompany {
+    /// Whether it can get new reservations.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// A company's payment, refund or write-off, or the reversal of one.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventCompanyPayment {
+    /// In minor units, and positive.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The company.
+    #[serde(rename = "company_id")]
+    pub company_id: String,
+    /// The part that settles no invoice.
+    #[serde(rename = "credit")]
+    pub credit: models::Money,
+    /// The currency of `amount`.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// Its number in the company's account.
+    #[serde(rename = "entry_number")]
+    pub entry_number: i64,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The invoices that it settles.
+    #[serde(rename = "invoice_ids")]
+    pub invoice_ids: Vec<String>,
+    /// The kind of entry.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// How it was paid; absent if no money has moved.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+}
+
+/// Consecutive nights of a stay in one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventDoor {
+    /// From when it should no longer open.
+    #[serde(rename = "closes_at")]
+    pub closes_at: String,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// From when the door should open for the stay.
+    #[serde(rename = "opens_at")]
+    pub opens_at: String,
+    /// The room.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+    /// The number on the door.
+    #[serde(rename = "room_number")]
+    pub room_number: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// A gap in the feed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventFeed {
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Events between this time and this event may be missing. If it is absent, any earlier event may be.
+    #[serde(rename = "missing_since", skip_serializing_if = "Option::is_none")]
+    pub missing_since: Option<String>,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// The folio of a reservation, with its new lines.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventFolio {
+    /// The sum of all lines that no company pays.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The new lines, in the currency of `balance`.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::EventFolioLine>,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
 }
 
 /// A line of a folio, without its description.
@@ -3908,232 +4435,129 @@ pub struct EventFolioLine {
     /// As on the folio, such as `room_night` or `payment`.
     #[serde(rename = "kind")]
     pub kind: String,
-    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
-    /// line.
-    #[serde(rename = "moved_from", skip_serializing_if = "Option::is_none")]
-    pub moved_from: Option<i32>,
+    /// Counts the lines of the folio, from 1.
+    #[serde(rename = "line_number")]
+    pub line_number: i32,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the charge's first line.
+    #[serde(rename = "moved_from_line_number", skip_serializing_if = "Option::is_none")]
+    pub moved_from_line_number: Option<i32>,
     /// `amount` without its taxes.
     #[serde(rename = "net_amount")]
     pub net_amount: i64,
-    /// Counts the lines of the folio, from 1.
-    #[serde(rename = "number")]
-    pub number: i32,
     /// Who pays the charge, or for whom the payment or refund is.
     #[serde(rename = "payer")]
     pub payer: models::Payer,
     /// The payment, of a payment or a refund.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
-    /// The number of the line that this one reverses.
-    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
-    pub reverses: Option<i32>,
+    /// The line that this one reverses.
+    #[serde(rename = "reverses_line_number", skip_serializing_if = "Option::is_none")]
+    pub reverses_line_number: Option<i32>,
     /// The stay that it is for; absent if it is for the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
 }
 
-/// A night of `availability` or `rates`.
+/// The record of a guest, without its details.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct EventNight {
-    /// No arrival on this day. Only of `rates`.
-    #[serde(rename = "closed_to_arrival", skip_serializing_if = "Option::is_none")]
-    pub closed_to_arrival: Option<bool>,
-    /// No departure on this day. Only of `rates`.
-    #[serde(rename = "closed_to_departure", skip_serializing_if = "Option::is_none")]
-    pub closed_to_departure: Option<bool>,
-    /// The date on which the night begins.
-    #[serde(rename = "date")]
-    pub date: String,
-    /// The minimum stay of guests who arrive on this day, in nights. Only of `rates`.
-    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
-    pub min_stay: Option<i32>,
-    /// The prices of a room by rate plan. Only of `rates`.
-    #[serde(rename = "prices", skip_serializing_if = "Option::is_none")]
-    pub prices: Option<Vec<models::EventPrice>>,
-    /// The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
-    #[serde(rename = "rate_plan_restrictions", skip_serializing_if = "Option::is_none")]
-    pub rate_plan_restrictions: Option<Vec<models::RatePlanRestriction>>,
-    /// The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
-    #[serde(rename = "rooms_left", skip_serializing_if = "Option::is_none")]
-    pub rooms_left: Option<i32>,
-}
-
-/// The object of an event. Its members are those of the resource in the API, as far as the event has them: it
-/// contains no personal data of guests. Which members are present depends on `object`.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct EventObject {
-    /// Whether a hotel can be booked, or a company can get new reservations.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// The amount of a payment, a refund or a sale.
-    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
-    /// The balance of a reservation or a folio.
-    #[serde(rename = "balance", skip_serializing_if = "Option::is_none")]
-    pub balance: Option<models::Balance>,
-    /// The bank's id of a payment by card.
-    #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
-    pub bank_reference: Option<String>,
-    /// Of a credit note: the invoice that it cancels.
-    #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
-    pub cancels_id: Option<String>,
-    /// The check-in date of a reservation or a stay, or the first of a block.
-    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
-    pub check_in: Option<String>,
-    /// The check-out date of a reservation or a stay, or the last of a block.
-    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
-    pub check_out: Option<String>,
-    /// The company of an invoice or of a `company_payment`.
-    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
-    pub company_id: Option<String>,
-    /// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
-    #[serde(rename = "condition", skip_serializing_if = "Option::is_none")]
-    pub condition: Option<String>,
-    /// When the resource was created.
-    #[serde(rename = "created_at", skip_serializing_if = "Option::is_none")]
-    pub created_at: Option<String>,
-    /// The part of a `company_payment` that settles no invoice.
-    #[serde(rename = "credit", skip_serializing_if = "Option::is_none")]
-    pub credit: Option<models::Money>,
-    /// Of an invoice: the credit note that has cancelled it.
-    #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
-    pub credit_note_id: Option<String>,
-    /// The currency of the prices of `rates`.
-    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
-    pub currency: Option<String>,
-    /// The last day on which a block keeps its rooms.
-    #[serde(rename = "cut_off", skip_serializing_if = "Option::is_none")]
-    pub cut_off: Option<String>,
-    /// The date of a `business_day`.
-    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
-    pub date: Option<String>,
-    /// The date by which an invoice is to be paid.
-    #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
-    pub due_on: Option<String>,
-    /// The number of its entries in the journal.
-    #[serde(rename = "entry_count", skip_serializing_if = "Option::is_none")]
-    pub entry_count: Option<i64>,
-    /// The number of a `company_payment` in the company's account.
-    #[serde(rename = "entry_number", skip_serializing_if = "Option::is_none")]
-    pub entry_number: Option<i64>,
-    /// Why a payment failed: the `code` of its `failure`.
-    #[serde(rename = "failure_code", skip_serializing_if = "Option::is_none")]
-    pub failure_code: Option<String>,
-    /// The numbers of an invoice's charges on the folio.
-    #[serde(rename = "folio_lines", skip_serializing_if = "Option::is_none")]
-    pub folio_lines: Option<Vec<i32>>,
-    /// The number of guests of a reservation.
-    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
-    pub guests: Option<i32>,
-    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
-    #[serde(rename = "hash", skip_serializing_if = "Option::is_none")]
-    pub hash: Option<String>,
-    /// When the hold of a reservation ends; only while held.
-    #[serde(rename = "hold_expires_at", skip_serializing_if = "Option::is_none")]
-    pub hold_expires_at: Option<String>,
+pub struct EventGuest {
     /// The hotel.
-    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
-    pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates`
-    /// and `feed`.
-    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
-    pub id: Option<String>,
-    /// The invoice that a payment was recorded for.
-    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
-    pub invoice_id: Option<String>,
-    /// The invoices that a `company_payment` settles.
-    #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
-    pub invoice_ids: Option<Vec<String>>,
-    /// The date of an invoice.
-    #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
-    pub issued_on: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`,
-    /// `refund_reversal`, `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
-    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
-    pub kind: Option<String>,
-    /// The new lines of a folio, in the currency of its `balance`.
-    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
-    pub lines: Option<Vec<models::EventFolioLine>>,
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
     /// Of a guest who was a duplicate: the guest who stays.
     #[serde(rename = "merged_into_id", skip_serializing_if = "Option::is_none")]
     pub merged_into_id: Option<String>,
-    /// How a payment is made.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
-    /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
-    #[serde(rename = "missing_since", skip_serializing_if = "Option::is_none")]
-    pub missing_since: Option<String>,
-    /// The nights of `availability` and `rates`.
-    #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
-    pub nights: Option<Vec<models::EventNight>>,
-    /// The number of an invoice or a room.
-    #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
-    pub number: Option<String>,
-    /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
-    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `sale`, `business_day`,
-    /// `webhook_endpoint` or `feed`.
+    /// The kind of object.
     #[serde(rename = "object")]
     pub object: String,
-    /// The part of an invoice that is still to be paid.
-    #[serde(rename = "open", skip_serializing_if = "Option::is_none")]
-    pub open: Option<models::Money>,
-    /// The periods in which a room is out of order.
-    #[serde(rename = "outages", skip_serializing_if = "Option::is_none")]
-    pub outages: Option<Vec<models::EventOutage>>,
-    /// The amount paid for a reservation, or for an invoice when it was issued.
-    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
-    pub paid: Option<models::Money>,
-    /// The payment of a refund; of a reservation the open payment, or the one that succeeded.
-    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
-    pub payment_id: Option<String>,
-    /// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
-    #[serde(rename = "payment_requested", skip_serializing_if = "Option::is_none")]
-    pub payment_requested: Option<models::Money>,
-    /// The rate plan of a reservation.
-    #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
-    pub rate_plan_id: Option<String>,
-    /// The owner's reference of a hotel, or the booker's of a reservation.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// The refunded amount of a payment; absent if nothing was refunded.
-    #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
-    pub refunded: Option<models::Money>,
-    /// The reservation of a stay, folio, invoice, payment or refund.
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// A hotel, without its details.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventHotel {
+    /// Whether it can be booked.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The owner's reference.
+    #[serde(rename = "reference")]
+    pub reference: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// An invoice or a credit note, without its buyer and its lines.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventInvoice {
+    /// Of a credit note: the invoice that it cancels.
+    #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
+    pub cancels_id: Option<String>,
+    /// The company whose account it is for.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
+    pub credit_note_id: Option<String>,
+    /// The date by which it is to be paid.
+    #[serde(rename = "due_on")]
+    pub due_on: String,
+    /// The numbers of its charges on the folio.
+    #[serde(rename = "folio_line_numbers")]
+    pub folio_line_numbers: Vec<i32>,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Its date.
+    #[serde(rename = "issued_on")]
+    pub issued_on: String,
+    /// An invoice, or the credit note that cancels one.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// Its number.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The part that is still to be paid.
+    #[serde(rename = "open")]
+    pub open: models::Money,
+    /// The part that was paid when it was issued.
+    #[serde(rename = "paid")]
+    pub paid: models::Money,
+    /// The reservation, unless it is for a company's account.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
-    /// Of a stay: the numbered room that its guests are in, or have just left.
-    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
-    pub room_id: Option<String>,
-    /// The number of that room.
-    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
-    pub room_number: Option<String>,
-    /// The room type.
-    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
-    pub room_type_id: Option<String>,
-    /// The type of each room of a reservation; absent if all are of `room_type_id`.
-    #[serde(rename = "room_type_ids", skip_serializing_if = "Option::is_none")]
-    pub room_type_ids: Option<Vec<String>>,
-    /// The number of rooms of a reservation.
-    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
-    pub rooms: Option<i32>,
-    /// The number of a `sale`.
-    #[serde(rename = "sale_number", skip_serializing_if = "Option::is_none")]
-    pub sale_number: Option<i32>,
-    /// The status of a reservation, stay, block, payment or refund.
-    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
-    pub status: Option<String>,
-    /// The rooms of a reservation.
-    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
-    pub stays: Option<Vec<models::EventStay>>,
-    /// The total price of a reservation, or the total of an invoice.
-    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
-    pub total: Option<models::Money>,
-    /// When a reservation, an invoice or a room was last changed.
-    #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
-    pub updated_at: Option<String>,
-    /// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
-    #[serde(rename = "version", skip_serializing_if = "Option::is_none")]
-    pub version: Option<i64>,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// An amount of money.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
 }
 
 /// A period in which a room is out of order, without its reason.
@@ -4161,6 +4585,56 @@ pub struct EventPage {
     pub next_cursor: Option<String>,
 }
 
+/// A payment.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventPayment {
+    /// In minor units; absent until it is known.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The bank's id of a payment by card.
+    #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
+    pub bank_reference: Option<String>,
+    /// When it was created.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The currency of `amount`.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+    /// Why it failed: the `code` of its `failure`.
+    #[serde(rename = "failure_code", skip_serializing_if = "Option::is_none")]
+    pub failure_code: Option<String>,
+    /// The hotel; absent until the amount is known.
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The invoice that it was recorded for.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// How it is made.
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
+    /// The refunded amount; absent if nothing was refunded.
+    #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
+    pub refunded: Option<models::Money>,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The status.
+    #[serde(rename = "status")]
+    pub status: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
 /// The price of a room for a night.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EventPrice {
@@ -4172,7 +4646,232 @@ pub struct EventPrice {
     pub rate_plan_id: String,
 }
 
-/// One room of a reservation, without its guests.
+/// The prices and restrictions of a room type.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventRates {
+    /// The currency of the prices.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Consecutive nights that include those which have changed.
+    #[serde(rename = "nights")]
+    pub nights: Vec<models::EventRatesNight>,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// The prices and restrictions of a night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventRatesNight {
+    /// No arrival on this day.
+    #[serde(rename = "closed_to_arrival")]
+    pub closed_to_arrival: bool,
+    /// No departure on this day.
+    #[serde(rename = "closed_to_departure")]
+    pub closed_to_departure: bool,
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The minimum stay of guests who arrive on this day, in nights.
+    #[serde(rename = "min_stay")]
+    pub min_stay: i32,
+    /// The prices of a room by rate plan.
+    #[serde(rename = "prices")]
+    pub prices: Vec<models::EventPrice>,
+    /// The further restrictions of single rate plans; absent if there are none.
+    #[serde(rename = "rate_plan_restrictions", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_restrictions: Option<Vec<models::RatePlanRestriction>>,
+}
+
+/// A refund.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventRefund {
+    /// In minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// When it was created.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The currency of `amount`.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The payment.
+    #[serde(rename = "payment_id")]
+    pub payment_id: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The status.
+    #[serde(rename = "status")]
+    pub status: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// A reservation, without its guests.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventReservation {
+    /// The balance of its folio.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// The date of its first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after its last night.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// When it was created.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The number of guests.
+    #[serde(rename = "guests")]
+    pub guests: i32,
+    /// When its hold ends; only while held.
+    #[serde(rename = "hold_expires_at", skip_serializing_if = "Option::is_none")]
+    pub hold_expires_at: Option<String>,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Payments less refunds.
+    #[serde(rename = "paid")]
+    pub paid: models::Money,
+    /// The open payment, or the one that succeeded.
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// The amount that the guest was mailed a payment link for, while it is unpaid.
+    #[serde(rename = "payment_requested", skip_serializing_if = "Option::is_none")]
+    pub payment_requested: Option<models::Money>,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The booker's own reference.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The room type; for different rooms, of the first.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The type of each room; absent if all are of `room_type_id`.
+    #[serde(rename = "room_type_ids", skip_serializing_if = "Option::is_none")]
+    pub room_type_ids: Option<Vec<String>>,
+    /// The number of rooms.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// The status.
+    #[serde(rename = "status")]
+    pub status: String,
+    /// One for each room.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::EventStayOutline>,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The total price.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// A numbered room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventRoom {
+    /// Its condition, as it was last set.
+    #[serde(rename = "condition")]
+    pub condition: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The number on the door.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The periods in which it is out of order.
+    #[serde(rename = "outages")]
+    pub outages: Vec<models::EventOutage>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+    /// The version, as in its `ETag`.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// A sale without a booking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventSale {
+    /// What was paid, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The currency of `amount`.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The business date of the sale, or of its reversal.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// How it was paid.
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
+    /// Its number.
+    #[serde(rename = "sale_number")]
+    pub sale_number: i32,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// One room of a reservation, with its doors, and without its guests and amounts.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EventStay {
     /// The date of its first night.
@@ -4181,12 +4880,100 @@ pub struct EventStay {
     /// The day after its last night; after an early departure, the day of that.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// Unique within the reservation.
+    /// Its rooms in the order of time. Empty once it has ended, and before the check-in unless staff has chosen its
+    /// room.
+    #[serde(rename = "doors")]
+    pub doors: Vec<models::EventDoor>,
+    /// The hotel.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The room that its guests are in on the hotel's business date, will arrive in, or have just left.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
+    /// The number of that room.
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Its own status.
+    #[serde(rename = "status")]
+    pub status: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The version of its reservation. The event on the day of a planned move repeats it.
+    #[serde(rename = "version")]
+    pub version: i64,
+}
+
+/// One room of a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventStayOutline {
+    /// The date of its first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after its last night; after an early departure, the day of that.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The id of the stay.
     #[serde(rename = "id")]
     pub id: String,
     /// Its own status.
     #[serde(rename = "status")]
     pub status: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventStayPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::EventStay>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// An account.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventUser {
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
+}
+
+/// A webhook endpoint.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventWebhookEndpoint {
+    /// Unique among all objects of this server, and the same in each event of the object.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of object.
+    #[serde(rename = "object")]
+    pub object: String,
+    /// Whether it is a test: as the event's `test`.
+    #[serde(rename = "test")]
+    pub test: bool,
 }
 
 /// Query parameters.
@@ -4276,7 +5063,7 @@ pub struct ExportedEnquiry {
     /// The email address for the hotel's offer.
     #[serde(rename = "email")]
     pub email: String,
-    /// The property
+    /// The hotel
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// `enq_…`
@@ -4311,15 +5098,15 @@ pub struct ExportedGuest {
     /// When it was made
     #[serde(rename = "created_at")]
     pub created_at: String,
-    /// The property
+    /// The hotel
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// `gst_…`
     #[serde(rename = "id")]
     pub id: String,
     /// Notes of the hotel's staff
-    #[serde(rename = "notes")]
-    pub notes: Vec<String>,
+    #[serde(rename = "note_texts")]
+    pub note_texts: Vec<String>,
     /// Other names, addresses and phone numbers with which the guest has booked
     #[serde(rename = "other_texts")]
     pub other_texts: Vec<String>,
@@ -4331,7 +5118,7 @@ pub struct ExportedMessage {
     /// The latest message about a portal's booking.
     #[serde(rename = "channel_message")]
     pub channel_message: models::ChannelMessage,
-    /// The property
+    /// The hotel
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// Its other personal texts, such as the address and the requests
@@ -4342,15 +5129,18 @@ pub struct ExportedMessage {
 /// A payment in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExportedPayment {
-    /// An amount of money.
+    /// In minor units
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// The bank's id of a payment by card
     #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
     pub bank_reference: Option<String>,
     /// When it was started
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The currency of the amount and the refunds
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// The guest's address at the time
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -4360,24 +5150,24 @@ pub struct ExportedPayment {
     /// The invoice that it was recorded for
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
-    /// How it was paid
-    #[serde(rename = "method")]
-    pub method: String,
-    /// The masked card, or the method at the hotel
-    #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
-    pub method_name: Option<String>,
     /// The guest's name on the receipt
     #[serde(rename = "name")]
     pub name: String,
     /// The words of staff about its refunds
-    #[serde(rename = "notes")]
-    pub notes: Vec<String>,
+    #[serde(rename = "note_texts")]
+    pub note_texts: Vec<String>,
+    /// How it was paid
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
+    /// The masked card, or the method at the hotel
+    #[serde(rename = "payment_method_name", skip_serializing_if = "Option::is_none")]
+    pub payment_method_name: Option<String>,
     /// Present if the payment has succeeded
     #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
     pub receipt_number: Option<String>,
-    /// The amounts of its refunds
-    #[serde(rename = "refunds")]
-    pub refunds: Vec<models::Money>,
+    /// The amounts of its refunds, in minor units
+    #[serde(rename = "refund_amounts")]
+    pub refund_amounts: Vec<i64>,
     /// `rsv_…`
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
@@ -4415,7 +5205,7 @@ pub struct ExportedReservation {
     pub former_emails: Vec<String>,
     /// The guest of a reservation.
     #[serde(rename = "guest")]
-    pub guest: models::Guest,
+    pub guest: models::ReservationGuest,
     /// The number of people, with the children
     #[serde(rename = "guests")]
     pub guests: i32,
@@ -4435,8 +5225,8 @@ pub struct ExportedReservation {
     #[serde(rename = "invoice_numbers")]
     pub invoice_numbers: Vec<String>,
     /// Notes of the hotel's staff
-    #[serde(rename = "notes")]
-    pub notes: Vec<String>,
+    #[serde(rename = "note_texts")]
+    pub note_texts: Vec<String>,
     /// All its other personal texts, such as the descriptions of charges
     #[serde(rename = "other_texts")]
     pub other_texts: Vec<String>,
@@ -4527,10 +5317,10 @@ pub struct ExternalAmountCorrect {
 crate::values::open_enum! {
     /// An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given
     /// up, the amount that it has `collected`, its `commission`, the money that was `paid` at the channel manager or
-    /// `paid_before` in a former system, or the part of that which the property has paid back.
+    /// `paid_before` in a former system, or the part of that which the hotel has paid back.
     ExternalAmountKind {
-        Collected = "collected",
         Fee = "fee",
+        Collected = "collected",
         Commission = "commission",
         PaidBefore = "paid_before",
         PaidBackInCash = "paid_back_in_cash",
@@ -4556,7 +5346,7 @@ pub struct Extra {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<i32>,
-    /// The name that guests see; unique within the property.
+    /// The name that guests see; unique within the hotel.
     #[serde(rename = "name")]
     pub name: String,
     /// The unit.
@@ -4565,7 +5355,7 @@ pub struct Extra {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -4576,7 +5366,7 @@ pub struct ExtraChoice {
     /// One of the hotel's `extras`. A compulsory one is ignored.
     #[serde(rename = "extra_id")]
     pub extra_id: String,
-    /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
+    /// The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
 }
@@ -4598,7 +5388,7 @@ pub struct ExtraCreate {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<i32>,
-    /// The name that guests see; unique within the property.
+    /// The name that guests see; unique within the hotel.
     #[serde(rename = "name")]
     pub name: String,
     /// The unit.
@@ -4607,7 +5397,7 @@ pub struct ExtraCreate {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -4627,11 +5417,11 @@ pub struct ExtraPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then
-/// added to them, unless they have it. Responses have all members.
+/// The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added
+/// to them, unless they have it. Responses have all members.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraTax {
-    /// The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    /// The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// Whether the price includes it.
@@ -4671,7 +5461,7 @@ pub struct ExtraUpdate {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<Option<i32>>,
-    /// The name that guests see; unique within the property.
+    /// The name that guests see; unique within the hotel.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The unit.
@@ -4680,9 +5470,37 @@ pub struct ExtraUpdate {
     /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
     pub room_type_names: Option<Vec<String>>,
-    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<Option<models::ExtraTax>>,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FeedEventData {
+    /// A gap in the feed.
+    #[serde(rename = "object")]
+    pub object: models::EventFeed,
+}
+
+/// The server has lost data, as in a restore. Read the objects that you follow again.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FeedGapEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::FeedEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// An invalid field.
@@ -4702,9 +5520,9 @@ pub struct FieldProblem {
 /// A difference between the bank, payments and reservations.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Finding {
-    /// The captured amount, if the payment is known.
+    /// The captured amount in minor units, if the payment is known.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// The number by which the guest knows the booking.
     #[serde(rename = "booking_number")]
     pub booking_number: String,
@@ -4714,6 +5532,9 @@ pub struct Finding {
     /// The day of departure.
     #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
     pub check_out: Option<String>,
+    /// The currency of `amount` (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// When it ended. It is listed for another 30 days.
     #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<String>,
@@ -4847,7 +5668,7 @@ pub struct Folio {
     /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
     #[serde(rename = "due_on_account")]
     pub due_on_account: models::Balance,
-    /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    /// In the order of their posting. Lines are only appended: a correction is a line that reverses another.
     #[serde(rename = "lines")]
     pub lines: Vec<models::FolioLine>,
     /// The booker, and each other payer who has a line.
@@ -4858,13 +5679,73 @@ pub struct Folio {
     pub routing: models::FolioRouting,
 }
 
+/// A discount of an `amount` or a `percent`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioDiscountCreate {
+    /// In minor units, and at most the rest of its lines.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// Standing charges of one payer. By default one payer's nights with their percentage tourist taxes, or their
+    /// fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
+    #[serde(rename = "line_numbers", skip_serializing_if = "Option::is_none")]
+    pub line_numbers: Option<Vec<i32>>,
+    /// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
+    /// In place of `amount`: a percentage of its lines after earlier discounts.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+    /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioEventData {
+    /// The folio of a reservation, with its new lines.
+    #[serde(rename = "object")]
+    pub object: models::EventFolio,
+}
+
+/// An extra or an article to post.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioExtraCreate {
+    /// In place of a `quantity`, for an article that is a `liability`, such as a tip: its amount in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// One of the hotel's extras or articles, at its present price and with its tax.
+    #[serde(rename = "extra_id")]
+    pub extra_id: String,
+    /// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
+    /// How many of it.
+    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
+    pub quantity: Option<i32>,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+    /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
+}
+
 /// A line of a folio.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLine {
     /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The currency of its amounts. Only in the list of a property's lines.
+    /// The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
     #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// The night that it is for, or else the hotel's business date when it was posted.
@@ -4885,16 +5766,16 @@ pub struct FolioLine {
     /// Of a gift voucher or a tip, which is no revenue.
     #[serde(rename = "liability", skip_serializing_if = "Option::is_none")]
     pub liability: Option<models::Liability>,
+    /// Counts the lines, from 1.
+    #[serde(rename = "line_number")]
+    pub line_number: i32,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
     /// line.
-    #[serde(rename = "moved_from", skip_serializing_if = "Option::is_none")]
-    pub moved_from: Option<i32>,
+    #[serde(rename = "moved_from_line_number", skip_serializing_if = "Option::is_none")]
+    pub moved_from_line_number: Option<i32>,
     /// `amount` without its taxes.
     #[serde(rename = "net_amount")]
     pub net_amount: i64,
-    /// Counts the lines, from 1.
-    #[serde(rename = "number")]
-    pub number: i32,
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
     #[serde(rename = "paid_at_hotel", skip_serializing_if = "Option::is_none")]
     pub paid_at_hotel: Option<bool>,
@@ -4908,7 +5789,7 @@ pub struct FolioLine {
     #[serde(rename = "posted_at")]
     pub posted_at: String,
     /// Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
-    /// property's lines.
+    /// hotel's lines.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     /// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these
@@ -4921,17 +5802,17 @@ pub struct FolioLine {
     /// Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has
     /// shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
     /// number.
-    #[serde(rename = "replaces", skip_serializing_if = "Option::is_none")]
-    pub replaces: Option<i32>,
-    /// The reservation. Only in the list of a property's lines.
+    #[serde(rename = "replaces_line_number", skip_serializing_if = "Option::is_none")]
+    pub replaces_line_number: Option<i32>,
+    /// The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
     /// The number of the line that this one reverses.
-    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
-    pub reverses: Option<i32>,
+    #[serde(rename = "reverses_line_number", skip_serializing_if = "Option::is_none")]
+    pub reverses_line_number: Option<i32>,
     /// Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
-    #[serde(rename = "split_from", skip_serializing_if = "Option::is_none")]
-    pub split_from: Option<i32>,
+    #[serde(rename = "split_from_line_number", skip_serializing_if = "Option::is_none")]
+    pub split_from_line_number: Option<i32>,
     /// The stay that it is for; absent if it is for the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
@@ -4943,46 +5824,18 @@ pub struct FolioLine {
     pub write_off_kind: Option<models::WriteOffKind>,
 }
 
-/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a
-/// `discount` or a `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+/// A charge that is not on the price list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineCreate {
-    /// With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
-    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<i64>,
+    /// With its tax, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
     /// The text on the folio and on receipts.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in
-    /// proportion, follows them to another payer, and lapses with them. If it was paid, the balance becomes negative
-    /// until staff refunds it.
-    #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
-    pub discount: Option<i64>,
-    /// Instead of `discount`: a percentage of `lines` after earlier discounts.
-    #[serde(rename = "discount_percent", skip_serializing_if = "Option::is_none")]
-    pub discount_percent: Option<f64>,
-    /// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the
-    /// stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and the
-    /// response is the first.
-    #[serde(rename = "exempt_persons", skip_serializing_if = "Option::is_none")]
-    pub exempt_persons: Option<i32>,
-    /// One of the property's extras or articles, at its present price and with its tax.
-    #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
-    pub extra_id: Option<String>,
-    /// For a discount: the numbers of standing charges of one payer. By default one payer's nights with their
-    /// percentage tourist taxes, or their fees if they have no nights. Among several payers that is the booker,
-    /// unless `payer` names another.
-    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
-    pub lines: Option<Vec<i64>>,
-    /// By default that of the folio's `routing`. Naming one needs `billing:write`.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<models::Payer>,
-    /// How many of the extra; 1 by default.
-    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
-    pub quantity: Option<i32>,
-    /// Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
-    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
-    pub reason: Option<String>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
     /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
@@ -4990,10 +5843,10 @@ pub struct FolioLineCreate {
     /// The stay that it is for. By default the only one, or else the whole booking.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
-    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's
+    /// The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the hotel's
     /// `taxes`; one that is due on no night has `"applies_to": "other"`.
-    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
-    pub tax_percent: Option<f64>,
+    #[serde(rename = "tax_percent")]
+    pub tax_percent: f64,
 }
 
 crate::values::open_enum! {
@@ -5029,14 +5882,6 @@ pub struct FolioLinePage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// Why a line is reversed.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct FolioLineReverse {
-    /// Only staff reads it, and it is erased with the guest.
-    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
-    pub reason: Option<String>,
-}
-
 /// The part to split off a charge.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLineSplit {
@@ -5052,12 +5897,32 @@ pub struct FolioLineSplit {
 /// Charges to move to another payer.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioLinesMove {
-    /// Their numbers. A charge that has moved before can be named by any number that it has had.
-    #[serde(rename = "lines")]
-    pub lines: Vec<i64>,
+    /// A charge that has moved before can be named by any number that it has had.
+    #[serde(rename = "line_numbers")]
+    pub line_numbers: Vec<i32>,
     /// The new payer.
     #[serde(rename = "payer")]
     pub payer: models::Payer,
+}
+
+/// One change of a reservation added lines to its folio.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLinesPostedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::FolioEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// One payer's part of a folio.
@@ -5079,8 +5944,8 @@ pub struct FolioReduction {
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The number of the charge's line.
-    #[serde(rename = "number")]
-    pub number: i32,
+    #[serde(rename = "line_number")]
+    pub line_number: i32,
 }
 
 /// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
@@ -5089,13 +5954,13 @@ pub struct FolioReduction {
 pub struct FolioRouting {
     /// Extras, incidentals, and taxes that are paid at the hotel.
     #[serde(rename = "other_charges")]
-    pub other_charges: models::Payer,
+    pub other_charges: models::RoutingPayer,
     /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
     #[serde(rename = "room_charges")]
-    pub room_charges: models::Payer,
+    pub room_charges: models::RoutingPayer,
 }
 
-/// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+/// The payers of new charges.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FolioRoutingCreate {
     /// Whether the charges that are on no valid invoice move to these payers too.
@@ -5103,11 +5968,11 @@ pub struct FolioRoutingCreate {
     pub move_lines: Option<bool>,
     /// Chosen extras, incidentals, and taxes that are paid at the hotel.
     #[serde(rename = "other_charges")]
-    pub other_charges: models::Payer,
+    pub other_charges: models::RoutingPayer,
     /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
     /// that they concern.
     #[serde(rename = "room_charges")]
-    pub room_charges: models::Payer,
+    pub room_charges: models::RoutingPayer,
 }
 
 /// A tax in a line of a folio.
@@ -5128,6 +5993,27 @@ pub struct FolioTax {
     /// The amount on which `percent` is due, in minor units.
     #[serde(rename = "taxable_amount", skip_serializing_if = "Option::is_none")]
     pub taxable_amount: Option<i64>,
+}
+
+/// An exemption from tourist tax.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioTaxWaiverCreate {
+    /// So many guests of the stay owe no tourist tax, with those of earlier waivers.
+    #[serde(rename = "exempt_persons", skip_serializing_if = "Option::is_none")]
+    pub exempt_persons: Option<i32>,
+    /// By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
+    /// Why they are exempt. Only staff reads it, and it is erased with the guest.
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+    /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
 }
 
 /// Query parameters.
@@ -5158,7 +6044,7 @@ pub struct GetAriParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GetBillParams {
-    /// `booker`, which is the default. For staff also `guest-` with the id of a stay, or the id of a company
+    /// `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<String>,
 }
@@ -5243,10 +6129,100 @@ pub struct GetCompanyStatementParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetHeadCountsParams {
+    /// The date on which the night begins
+    #[serde(rename = "date")]
+    pub date: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetHotelCalendarParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetHotelReservationsCsvParams {
+    /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+    /// booking
+    #[serde(rename = "date_type", skip_serializing_if = "Option::is_none")]
+    pub date_type: Option<models::BookingDateType>,
+    /// The first date
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The last date, included
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// Only with this status
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::ReservationStatus>,
+    /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+    #[serde(rename = "source", skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
+    /// Only of this company
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// Only pick-ups of this block
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetJournalBeancountParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetJournalCsvParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetJournalDatevParams {
+    /// The first day
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last day, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GetPaymentSettingsParams {
     /// The hotel that is paid, which may have a Stripe account of its own. Without it, the key is the server's.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetPerformanceReportCsvParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
 }
 
 /// Query parameters.
@@ -5262,11 +6238,11 @@ pub struct GetPerformanceReportParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct GetPropertyCalendarParams {
-    /// The first night
+pub struct GetRegisterCsvParams {
+    /// The first date of arrival
     #[serde(rename = "from")]
     pub from: String,
-    /// The last night, included
+    /// The last date of arrival, included
     #[serde(rename = "to")]
     pub to: String,
 }
@@ -5292,6 +6268,20 @@ pub struct GetRoomCalendarParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetSummaryReportCsvParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// The table. The default is `overview`
+    #[serde(rename = "table", skip_serializing_if = "Option::is_none")]
+    pub table: Option<models::ReportTable>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GetSummaryReportParams {
     /// The first night
     #[serde(rename = "from")]
@@ -5299,9 +6289,6 @@ pub struct GetSummaryReportParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
-    /// The table of the CSV file. The default is `overview`
-    #[serde(rename = "table", skip_serializing_if = "Option::is_none")]
-    pub table: Option<models::ReportTable>,
 }
 
 /// Query parameters.
@@ -5393,7 +6380,7 @@ crate::values::open_enum! {
     }
 }
 
-/// The guest of a reservation.
+/// The guest of a new reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Guest {
     /// The email address, to which the confirmation and the receipt are sent.
@@ -5411,27 +6398,100 @@ pub struct Guest {
     pub phone: Option<String>,
 }
 
+/// The record of a guest was added.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::GuestEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The record of a guest was erased, or its only reservation has another guest now.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestDeletedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::GuestEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestEventData {
+    /// The record of a guest, without its details.
+    #[serde(rename = "object")]
+    pub object: models::EventGuest,
+}
+
 /// A guest in a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestItem {
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
     /// With `in_register`: the date of birth, if the register has it.
     #[serde(rename = "born_on", skip_serializing_if = "Option::is_none")]
     pub born_on: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your
+    /// copy.
+    #[serde(rename = "deleted", skip_serializing_if = "Option::is_none")]
+    pub deleted: Option<bool>,
     /// The email address.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// `gue_…`
     #[serde(rename = "id")]
     pub id: String,
-    /// The full name.
-    #[serde(rename = "name")]
-    pub name: String,
+    /// The guest's language (such as `de` or `pt-PT`).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// With `deleted`: the record that it was merged into.
+    #[serde(rename = "merged_into_id", skip_serializing_if = "Option::is_none")]
+    pub merged_into_id: Option<String>,
+    /// The full name. Absent only if the record is `deleted`.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
     /// The phone number.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
     /// With `in_register`: the reservation of the person's latest stay.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// When the record was last changed, or deleted. Absent with `in_register`.
+    #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
+    pub updated_at: Option<String>,
 }
 
 /// One page of a list.
@@ -5455,6 +6515,26 @@ pub struct GuestMerge {
     /// The record that ends.
     #[serde(rename = "duplicate_id")]
     pub duplicate_id: String,
+}
+
+/// The record of a guest was a duplicate, and is now a part of another one.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestMergedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::GuestEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// A note about a guest.
@@ -5489,7 +6569,7 @@ pub struct GuestNotePage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+/// A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestRecord {
     /// Street and number.
@@ -5519,9 +6599,12 @@ pub struct GuestRecord {
     /// The postcode.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
 }
 
-/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+/// A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestRecordCreate {
     /// Street and number.
@@ -5579,12 +6662,12 @@ pub struct GuestRecordUpdate {
     pub postcode: Option<Option<String>>,
 }
 
-/// Changes to the guest's details. Absent fields are unchanged.
+/// Changes to the guest's details. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestUpdate {
-    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics; null removes it.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
-    pub country: Option<String>,
+    pub country: Option<Option<String>>,
     /// The mail address.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -5599,6 +6682,86 @@ pub struct GuestUpdate {
     pub phone: Option<Option<String>>,
 }
 
+/// A guest's details or notes changed, or a duplicate was merged into the record.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::GuestEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The guests of one stay on one night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HeadCount {
+    /// The number of adults.
+    #[serde(rename = "adults")]
+    pub adults: i32,
+    /// With infants.
+    #[serde(rename = "child_count")]
+    pub child_count: i32,
+    /// One for each infant, up to the number that the room type has.
+    #[serde(rename = "cots")]
+    pub cots: i32,
+    /// Whether it is their last night.
+    #[serde(rename = "departs")]
+    pub departs: bool,
+    /// Those that were chosen by the night, such as breakfast.
+    #[serde(rename = "extras")]
+    pub extras: Vec<models::HeadCountExtra>,
+    /// Only with `reservations:read`.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The meals in their rate.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<models::MealPlan>,
+    /// The special requests of the booking. Only with `reservations:read`.
+    #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
+    pub requests: Option<String>,
+    /// Absent if the stay has no room.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
+    /// The name under which the room was booked.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+    /// That of the stay.
+    #[serde(rename = "status")]
+    pub status: models::StayStatus,
+    /// Only with `reservations:read`.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
+}
+
+/// An extra on one night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HeadCountExtra {
+    /// Its name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// How many of it.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+}
+
+/// The people in a hotel on one night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HeadCounts {
+    /// One for each stay, whether or not its guests have arrived.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::HeadCount>,
+}
+
 /// An entry in the history of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct HistoryEntry {
@@ -5609,7 +6772,7 @@ pub struct HistoryEntry {
     /// timer did it.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// The name that the property keeps for that user.
+    /// The name that the hotel keeps for that user.
     #[serde(rename = "by_name", skip_serializing_if = "Option::is_none")]
     pub by_name: Option<String>,
     /// The total that the reservation would have had without that agreement.
@@ -5658,9 +6821,618 @@ crate::values::open_enum! {
     }
 }
 
-/// A hotel with its room types and rate plans.
+/// A hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Hotel {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead.
+    #[serde(rename = "absorbs_tax_changes")]
+    pub absorbs_tax_changes: bool,
+    /// The numbers of the journal's accounts, and the details for DATEV.
+    #[serde(rename = "accounting")]
+    pub accounting: models::Accounting,
+    /// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+    /// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+    /// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
+    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
+    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
+    /// Whether the hotel can be booked.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// Street and number, as far as known.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// Identifiers such as `wifi` and `pool`, sorted.
+    #[serde(rename = "amenities")]
+    pub amenities: Vec<String>,
+    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+    /// with other coordinates does not keep it.
+    #[serde(rename = "approximate_position")]
+    pub approximate_position: bool,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::Article>>,
+    /// The cancellation policies that rate plans can choose by name.
+    #[serde(rename = "cancellation_policies")]
+    pub cancellation_policies: Vec<models::NamedCancellationRule>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+    /// nights.
+    #[serde(rename = "card_incidentals_max_amount", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max_amount: Option<i64>,
+    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+    #[serde(rename = "cash_payments")]
+    pub cash_payments: models::CashPayments,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<i64>,
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on.
+    #[serde(rename = "check_in_time")]
+    pub check_in_time: String,
+    /// When check-out ends, in local time.
+    #[serde(rename = "check_out_time")]
+    pub check_out_time: String,
+    /// The name of the city, town or village. Any place is accepted.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// The colour of its pages, mails and documents.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The currency of all its prices (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's actions.
+    #[serde(rename = "day_end_time")]
+    pub day_end_time: String,
+    /// Plain text.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// The address for mails to the hotel.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
+    pub emergency_list_time: Option<String>,
+    /// The services that guests can add to a stay, and the compulsory charges.
+    #[serde(rename = "extras")]
+    pub extras: Vec<models::Extra>,
+    /// The settings of the guest register.
+    #[serde(rename = "guest_register")]
+    pub guest_register: models::RegisterSettings,
+    /// Its id, which follows from the reference.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The settings for invoices. Issued invoices do not change with them.
+    #[serde(rename = "invoicing")]
+    pub invoicing: models::Invoicing,
+    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+    /// default.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// Degrees north.
+    #[serde(rename = "latitude")]
+    pub latitude: f64,
+    /// Degrees east.
+    #[serde(rename = "longitude")]
+    pub longitude: f64,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
+    /// The name that guests see.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
+    /// The payment terms that rate plans can choose by name.
+    #[serde(rename = "payment_terms")]
+    pub payment_terms: Vec<models::NamedPaymentRule>,
+    /// The phone number for guests, with country code.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
+    #[serde(rename = "photos")]
+    pub photos: Vec<String>,
+    /// The postcode. An import with another city does not keep it.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
+    /// The rating by guests, 0 to 10; 0 without a rating.
+    #[serde(rename = "rating")]
+    pub rating: f64,
+    /// Your own reference of the hotel.
+    #[serde(rename = "reference")]
+    pub reference: String,
+    /// The region or island, by which guests can search. An import with another city does not keep it.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// The room types.
+    #[serde(rename = "room_types")]
+    pub room_types: Vec<models::HotelRoomType>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    #[serde(rename = "seasons")]
+    pub seasons: Vec<models::Season>,
+    /// 0 (none) to 5.
+    #[serde(rename = "stars")]
+    pub stars: i32,
+    /// Only in the response to a change with `dry_run`.
+    #[serde(rename = "tax_change", skip_serializing_if = "Option::is_none")]
+    pub tax_change: Option<models::TaxChangePreview>,
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::TaxRule>,
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
+    #[serde(rename = "time_zone")]
+    pub time_zone: String,
+    /// Taxes with an amount for each person and night.
+    #[serde(rename = "tourist_taxes")]
+    pub tourist_taxes: Vec<models::TouristTax>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<i32>,
+    /// Its texts in other languages, with at most 100,000 characters together.
+    #[serde(rename = "translations")]
+    pub translations: Vec<models::Translation>,
+    /// When it was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+    /// The VAT id, or another tax number, for invoices and receipts.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+    #[serde(rename = "vat_on_fees")]
+    pub vat_on_fees: bool,
+    /// Values of the location that do not fit the coordinates. Omitted if there are none.
+    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
+    pub warnings: Option<Vec<models::HotelWarning>>,
+}
+
+/// Changes to the calendars of a hotel: at most 5,000 updates.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelCalendarUpdate {
+    /// The room types that change.
+    #[serde(rename = "room_types")]
+    pub room_types: Vec<models::RoomTypeCalendarUpdate>,
+}
+
+/// A client to create for one hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelClientCreate {
+    /// The name that the hotel's logs show for its actions.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+    #[serde(rename = "scopes")]
+    pub scopes: Vec<String>,
+}
+
+/// A hotel, with the members of an import line.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelCreate {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead. An import that lacks it keeps the stored value.
+    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
+    pub absorbs_tax_changes: Option<bool>,
+    /// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
+    pub accounting: Option<models::Accounting>,
+    /// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+    /// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+    /// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
+    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
+    /// Whether the hotel can be booked.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Street and number, as far as known.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// Identifiers such as `wifi` and `pool`, sorted.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+    /// with other coordinates does not keep it. An import that lacks it keeps the stored value.
+    #[serde(rename = "approximate_position", skip_serializing_if = "Option::is_none")]
+    pub approximate_position: Option<bool>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::ArticleCreate>>,
+    /// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+    /// nights. An import that lacks it keeps the stored value.
+    #[serde(rename = "card_incidentals_max_amount", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max_amount: Option<i64>,
+    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
+    pub cash_payments: Option<models::CashPayments>,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded. An import that lacks it keeps the stored value.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<i64>,
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on. An import that lacks it keeps the stored value.
+    #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
+    pub check_in_time: Option<String>,
+    /// When check-out ends, in local time. An import that lacks it keeps the stored value.
+    #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
+    pub check_out_time: Option<String>,
+    /// The name of the city, town or village. Any place is accepted.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The currency of all its prices (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's actions. An import that lacks it keeps the stored value.
+    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
+    pub day_end_time: Option<String>,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The address for mails to the hotel.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that
+    /// lacks it keeps the stored value.
+    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
+    pub emergency_list_time: Option<String>,
+    /// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+    /// stored value.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The settings of the guest register. An import that lacks it keeps the stored value.
+    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
+    pub guest_register: Option<models::RegisterSettings>,
+    /// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
+    pub invoicing: Option<models::Invoicing>,
+    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+    /// default. An import that lacks it keeps the stored value.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// Degrees north.
+    #[serde(rename = "latitude")]
+    pub latitude: f64,
+    /// Degrees east.
+    #[serde(rename = "longitude")]
+    pub longitude: f64,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    /// An import that lacks it keeps the stored value.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
+    /// The name that guests see.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
+    /// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
+    /// The phone number for guests, with country code. An import that lacks it keeps the stored value.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
+    /// it keeps the stored value.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
+    /// The rating by guests, 0 to 10; 0 without a rating.
+    #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
+    pub rating: Option<f64>,
+    /// Your own reference of the hotel.
+    #[serde(rename = "reference")]
+    pub reference: String,
+    /// The region or island, by which guests can search. An import with another city does not keep it. An import that
+    /// lacks it keeps the stored value.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// The room types.
+    #[serde(rename = "room_types")]
+    pub room_types: Vec<models::HotelRoomTypeCreate>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
+    pub seasons: Option<Vec<models::Season>>,
+    /// 0 (none) to 5.
+    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
+    pub stars: Option<i32>,
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
+    #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Vec<models::TaxRule>>,
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
+    #[serde(rename = "time_zone")]
+    pub time_zone: String,
+    /// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
+    #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
+    pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<i32>,
+    /// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+    /// stored value.
+    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
+    pub translations: Option<Vec<models::Translation>>,
+    /// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
+    pub vat_on_fees: Option<bool>,
+}
+
+/// A hotel was added.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::HotelEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelEventData {
+    /// A hotel, without its details.
+    #[serde(rename = "object")]
+    pub object: models::EventHotel,
+}
+
+/// A hotel in a list. If the request has dates, it includes the cheapest offer.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelItem {
+    /// The street and number.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// The amenities, such as `wifi`, in alphabetical order.
+    #[serde(rename = "amenities")]
+    pub amenities: Vec<String>,
+    /// Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a
+    /// distance.
+    #[serde(rename = "approximate_position")]
+    pub approximate_position: bool,
+    /// The cheapest offer. Omitted if the request has no dates.
+    #[serde(rename = "cheapest_offer", skip_serializing_if = "Option::is_none")]
+    pub cheapest_offer: Option<models::CheapestOffer>,
+    /// The name of the city.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// The id of the city.
+    #[serde(rename = "city_id")]
+    pub city_id: String,
+    /// The country code (ISO 3166-1 alpha-2).
+    #[serde(rename = "country")]
+    pub country: String,
+    /// Whether this is a fictional hotel for demonstrations.
+    #[serde(rename = "demo")]
+    pub demo: bool,
+    /// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
+    /// searched.
+    #[serde(rename = "distance_km")]
+    pub distance_km: f64,
+    /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
+    #[serde(rename = "from_price")]
+    pub from_price: models::Money,
+    /// The id.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The latitude, in degrees north.
+    #[serde(rename = "latitude")]
+    pub latitude: f64,
+    /// The longitude, in degrees east.
+    #[serde(rename = "longitude")]
+    pub longitude: f64,
+    /// The name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
+    /// one.
+    #[serde(rename = "photos")]
+    pub photos: Vec<String>,
+    /// The guests' rating, from 0.1 to 10. Omitted if there is none.
+    #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
+    pub rating: Option<f64>,
+    /// The number of stars, from 0 (unrated) to 5.
+    #[serde(rename = "stars")]
+    pub stars: i32,
+    /// The time zone (IANA name).
+    #[serde(rename = "time_zone")]
+    pub time_zone: String,
+    /// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
+    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
+    pub total: Option<models::Money>,
+}
+
+/// A page of hotels.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelList {
+    /// The time of the newest change of availability, prices or hotels that this list includes.
+    #[serde(rename = "as_of")]
+    pub as_of: String,
+    /// The number of hotels on all pages. Omitted if the request has no `count=true`.
+    #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
+    pub count: Option<i32>,
+    /// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
+    /// omitted.
+    #[serde(rename = "incomplete", skip_serializing_if = "Option::is_none")]
+    pub incomplete: Option<bool>,
+    /// The hotels of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelItem>,
+    /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
+    /// omitted.
+    #[serde(rename = "nearby", skip_serializing_if = "Option::is_none")]
+    pub nearby: Option<Vec<models::HotelItem>>,
+    /// The cursor of the next page. Null on the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// The city that was searched. Omitted for a region and for `near`.
+    #[serde(rename = "searched_city", skip_serializing_if = "Option::is_none")]
+    pub searched_city: Option<models::City>,
+    /// The region that was searched, if `city` named one.
+    #[serde(rename = "searched_region", skip_serializing_if = "Option::is_none")]
+    pub searched_region: Option<models::Destination>,
+}
+
+/// A night at a hotel with its lowest price.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelNight {
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// Whether a stay can end on this day.
+    #[serde(rename = "departure")]
+    pub departure: bool,
+    /// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
+    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
+    pub min_stay: Option<i32>,
+    /// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms
+    /// of one type are available.
+    #[serde(rename = "price", skip_serializing_if = "Option::is_none")]
+    pub price: Option<models::Money>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelNightPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelNight>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// A photo that staff has uploaded.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelPhoto {
+    /// A description of the photo, for guests who cannot see it.
+    #[serde(rename = "alt_text")]
+    pub alt_text: String,
+    /// The height of the largest file, in pixels.
+    #[serde(rename = "height")]
+    pub height: i32,
+    /// Its id.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is the logo of the hotel.
+    #[serde(rename = "logo")]
+    pub logo: bool,
+    /// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
+    /// the smallest file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
+    #[serde(rename = "path")]
+    pub path: String,
+    /// The room type that it shows. Omitted for a photo of the hotel as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+    /// The width of the largest file, in pixels.
+    #[serde(rename = "width")]
+    pub width: i32,
+}
+
+/// A photo to add.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelPhotoCreate {
+    /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
+    #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
+    pub alt_text: Option<String>,
+    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
+    /// baseline JPEG can have 210 megapixels, and other files 50.
+    #[serde(rename = "image")]
+    pub image: String,
+    /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
+    /// pixels.
+    #[serde(rename = "logo", skip_serializing_if = "Option::is_none")]
+    pub logo: Option<bool>,
+    /// The room type that it shows. Without it, it shows the hotel as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelPhotoPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelPhoto>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelPhotoUpdate {
+    /// A description of the photo, for guests who cannot see it.
+    #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
+    pub alt_text: Option<String>,
+    /// The place among the photos of the hotel, from 1. Lists show the first photo.
+    #[serde(rename = "position", skip_serializing_if = "Option::is_none")]
+    pub position: Option<i32>,
+    /// The room type that it shows; null for the hotel as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<Option<String>>,
+}
+
+/// A hotel with its room types and rate plans.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelProfile {
     /// Whether the hotel can be booked.
     #[serde(rename = "active")]
     pub active: bool,
@@ -5717,8 +7489,8 @@ pub struct Hotel {
     #[serde(rename = "latitude")]
     pub latitude: f64,
     /// The path of its logo on this server.
-    #[serde(rename = "logo", skip_serializing_if = "Option::is_none")]
-    pub logo: Option<String>,
+    #[serde(rename = "logo_path", skip_serializing_if = "Option::is_none")]
+    pub logo_path: Option<String>,
     /// The longitude, in degrees east.
     #[serde(rename = "longitude")]
     pub longitude: f64,
@@ -5764,126 +7536,171 @@ pub struct Hotel {
     pub vat_id: Option<String>,
 }
 
-/// A hotel in a list. If the request has dates, it includes the cheapest offer.
+/// A rate plan. In a request, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct HotelItem {
-    /// The street and number.
-    #[serde(rename = "address")]
-    pub address: String,
-    /// The amenities, such as `wifi`, in alphabetical order.
-    #[serde(rename = "amenities")]
-    pub amenities: Vec<String>,
-    /// Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a
-    /// distance.
-    #[serde(rename = "approximate_position")]
-    pub approximate_position: bool,
-    /// The name of the city.
-    #[serde(rename = "city")]
-    pub city: String,
-    /// The id of the city.
-    #[serde(rename = "city_id")]
-    pub city_id: String,
-    /// The country code (ISO 3166-1 alpha-2).
-    #[serde(rename = "country")]
-    pub country: String,
-    /// Whether this is a fictional hotel for demonstrations.
-    #[serde(rename = "demo")]
-    pub demo: bool,
-    /// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
-    /// searched.
-    #[serde(rename = "distance_km")]
-    pub distance_km: f64,
-    /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
-    #[serde(rename = "from")]
-    pub from: models::Money,
-    /// The id.
+pub struct HotelRatePlan {
+    /// Whether it is sold.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
+    pub allow_zero_price: Option<bool>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[serde(rename = "cancellation")]
+    pub cancellation: models::CancellationRule,
+    /// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<String>,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<models::Derivation>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
     #[serde(rename = "id")]
     pub id: String,
-    /// The latitude, in degrees north.
-    #[serde(rename = "latitude")]
-    pub latitude: f64,
-    /// The longitude, in degrees east.
-    #[serde(rename = "longitude")]
-    pub longitude: f64,
-    /// The name.
+    /// The most days from booking to arrival.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<i32>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<models::MealPlan>,
+    /// The fewest days from booking to arrival.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
+    /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
-    /// The cheapest offer. Omitted if the request has no dates.
-    #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
-    pub offer: Option<models::CheapestOffer>,
-    /// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
-    /// one.
-    #[serde(rename = "photos")]
-    pub photos: Vec<String>,
-    /// The guests' rating, from 0.1 to 10. Omitted if there is none.
-    #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
-    pub rating: Option<f64>,
-    /// The number of stars, from 0 (unrated) to 5.
-    #[serde(rename = "stars")]
-    pub stars: i32,
-    /// The time zone (IANA name).
-    #[serde(rename = "time_zone")]
-    pub time_zone: String,
-    /// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
-    #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
-    pub total: Option<models::Money>,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
+    /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+    /// repeat them.
+    #[serde(rename = "payment")]
+    pub payment: models::PaymentRule,
+    /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+    #[serde(rename = "payment_terms_name", skip_serializing_if = "Option::is_none")]
+    pub payment_terms_name: Option<String>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// All of them apply, in addition to those of the calendar.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
-/// A page of hotels.
+/// A rate plan. In a request, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct HotelList {
-    /// The time of the newest change of availability, prices or hotels that this list includes.
-    #[serde(rename = "as_of")]
-    pub as_of: String,
-    /// The city that was searched. Omitted for a region and for `near`.
-    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
-    pub city: Option<models::City>,
-    /// The number of hotels on all pages. Omitted if the request has no `count=true`.
-    #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
-    pub count: Option<i32>,
-    /// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
-    /// omitted.
-    #[serde(rename = "incomplete", skip_serializing_if = "Option::is_none")]
-    pub incomplete: Option<bool>,
-    /// The hotels of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::HotelItem>,
-    /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
-    /// omitted.
-    #[serde(rename = "nearby", skip_serializing_if = "Option::is_none")]
-    pub nearby: Option<Vec<models::HotelItem>>,
-    /// The cursor of the next page. Null on the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// The region that was searched, if `city` named one.
-    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
-    pub region: Option<models::Destination>,
-}
-
-/// A night at a hotel with its lowest price.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct HotelNight {
-    /// The date on which the night begins.
-    #[serde(rename = "date")]
-    pub date: String,
-    /// Whether a stay can end on this day.
-    #[serde(rename = "departure")]
-    pub departure: bool,
-    /// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
-    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
-    pub min_stay: Option<i32>,
-    /// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms
-    /// of one type are available.
-    #[serde(rename = "price", skip_serializing_if = "Option::is_none")]
-    pub price: Option<models::Money>,
+pub struct HotelRatePlanCreate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
+    pub allow_zero_price: Option<bool>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<models::CancellationRule>,
+    /// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<String>,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies. An import that lacks it keeps the stored value.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<models::Derivation>,
+    /// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// The most days from booking to arrival. An import that lacks it keeps the stored value.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<i32>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<models::MealPlan>,
+    /// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
+    /// The name that guests see; unique within the room type.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
+    /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+    /// repeat them. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<models::PaymentRule>,
+    /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "payment_terms_name", skip_serializing_if = "Option::is_none")]
+    pub payment_terms_name: Option<String>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies. An import that lacks it keeps the stored value.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
+    /// lacks it keeps the stored value.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
 /// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct HotelNightPage {
+pub struct HotelRatePlanPage {
     /// The items of this page.
     #[serde(rename = "items")]
-    pub items: Vec<models::HotelNight>,
+    pub items: Vec<models::HotelRatePlan>,
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
@@ -5891,6 +7708,246 @@ pub struct HotelNightPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelRatePlanUpdate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
+    pub allow_zero_price: Option<bool>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Option<i64>>,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<Option<models::CancellationRule>>,
+    /// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<Option<String>>,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<Option<models::Derivation>>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// The most days from booking to arrival.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<Option<i32>>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
+    /// on it.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<Option<models::MealPlan>>,
+    /// The fewest days from booking to arrival.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
+    /// The name that guests see; unique within the room type.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
+    /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
+    /// repeat them.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<Option<models::PaymentRule>>,
+    /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+    #[serde(rename = "payment_terms_name", skip_serializing_if = "Option::is_none")]
+    pub payment_terms_name: Option<Option<String>>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<Option<String>>,
+    /// All of them apply, in addition to those of the calendar.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
+}
+
+/// A room type. In an import, it updates the one with its reference, else with its name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelRoomType {
+    /// Whether it is sold.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// Identifiers such as `balcony`, sorted.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed, sorted.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[serde(rename = "cots")]
+    pub cots: i32,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking.
+    #[serde(rename = "max_overbooking")]
+    pub max_overbooking: i32,
+    /// The name that guests see; unique within the hotel.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The rate plans. Stored ones that a request lacks go off sale.
+    #[serde(rename = "rate_plans")]
+    pub rate_plans: Vec<models::HotelRatePlan>,
+    /// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The number of rooms on nights without a calendar entry.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// Price factors by month and weekday.
+    #[serde(rename = "season")]
+    pub season: models::SeasonFactors,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
+    /// The maximum number of guests in one room.
+    #[serde(rename = "sleeps")]
+    pub sleeps: i32,
+}
+
+/// A room type. In an import, it updates the one with its reference, else with its name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelRoomTypeCreate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed, sorted. An import that lacks it keeps the stored value.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
+    /// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
+    pub cots: Option<i32>,
+    /// Plain text. An import that lacks it keeps the stored value.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking. An import that lacks it keeps the stored value.
+    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
+    pub max_overbooking: Option<i32>,
+    /// The name that guests see; unique within the hotel.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The rate plans. Stored ones that a request lacks go off sale.
+    #[serde(rename = "rate_plans")]
+    pub rate_plans: Vec<models::HotelRatePlanCreate>,
+    /// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The number of rooms on nights without a calendar entry.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// Price factors by month and weekday. An import that lacks it keeps the stored value.
+    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
+    pub season: Option<models::SeasonFactors>,
+    /// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
+    /// The maximum number of guests in one room.
+    #[serde(rename = "sleeps")]
+    pub sleeps: i32,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelRoomTypePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelRoomType>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelRoomTypeUpdate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Identifiers such as `balcony`, sorted.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed, sorted.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
+    pub cots: Option<i32>,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking.
+    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
+    pub max_overbooking: Option<i32>,
+    /// The name that guests see; unique within the hotel.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The rate plans. Stored ones that a request lacks go off sale.
+    #[serde(rename = "rate_plans", skip_serializing_if = "Option::is_none")]
+    pub rate_plans: Option<Vec<models::HotelRatePlanCreate>>,
+    /// Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<Option<String>>,
+    /// The number of rooms on nights without a calendar entry.
+    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
+    pub rooms: Option<i32>,
+    /// Price factors by month and weekday.
+    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
+    pub season: Option<Option<models::SeasonFactors>>,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<Option<i32>>,
+    /// The maximum number of guests in one room.
+    #[serde(rename = "sleeps", skip_serializing_if = "Option::is_none")]
+    pub sleeps: Option<i32>,
 }
 
 crate::values::open_enum! {
@@ -5924,7 +7981,7 @@ pub struct HotelStay {
     /// The number of guests, with the children.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
-    /// Unique within the reservation.
+    /// `sty_…`
     #[serde(rename = "id")]
     pub id: String,
     /// The reservation.
@@ -5959,6 +8016,238 @@ pub struct HotelStayPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// A hotel without its settings.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelSummary {
+    /// Whether it can be booked.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The currency of its prices (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// `htl_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Its name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Its key in imports.
+    #[serde(rename = "reference")]
+    pub reference: String,
+    /// The IANA time zone of its dates.
+    #[serde(rename = "time_zone")]
+    pub time_zone: String,
+    /// When it or one of its room types, rate plans, extras or promotion codes was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelSummaryPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelSummary>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelUpdate {
+    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+    /// instead.
+    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
+    pub absorbs_tax_changes: Option<bool>,
+    /// The numbers of the journal's accounts, and the details for DATEV.
+    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
+    pub accounting: Option<Option<models::Accounting>>,
+    /// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+    /// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
+    /// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
+    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
+    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
+    /// Whether the hotel can be booked.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Street and number, as far as known.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// Identifiers such as `wifi` and `pool`, sorted.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+    /// with other coordinates does not keep it.
+    #[serde(rename = "approximate_position", skip_serializing_if = "Option::is_none")]
+    pub approximate_position: Option<bool>,
+    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
+    pub articles: Option<Vec<models::ArticleCreate>>,
+    /// The cancellation policies that rate plans can choose by name.
+    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+    /// nights.
+    #[serde(rename = "card_incidentals_max_amount", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max_amount: Option<Option<i64>>,
+    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
+    pub cash_payments: Option<models::CashPayments>,
+    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+    /// is not rounded.
+    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
+    pub cash_step_amount: Option<Option<i64>>,
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on.
+    #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
+    pub check_in_time: Option<String>,
+    /// When check-out ends, in local time.
+    #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
+    pub check_out_time: Option<String>,
+    /// The name of the city, town or village. Any place is accepted.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The colour of its pages, mails and documents.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<Option<String>>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's actions.
+    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
+    pub day_end_time: Option<String>,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The address for mails to the hotel.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<Option<String>>,
+    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
+    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
+    pub emergency_list_time: Option<Option<String>>,
+    /// The services that guests can add to a stay, and the compulsory charges.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The settings of the guest register.
+    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
+    pub guest_register: Option<Option<models::RegisterSettings>>,
+    /// The settings for invoices. Issued invoices do not change with them.
+    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
+    pub invoicing: Option<Option<models::Invoicing>>,
+    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
+    /// default.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<Option<String>>,
+    /// Degrees north.
+    #[serde(rename = "latitude", skip_serializing_if = "Option::is_none")]
+    pub latitude: Option<f64>,
+    /// Degrees east.
+    #[serde(rename = "longitude", skip_serializing_if = "Option::is_none")]
+    pub longitude: Option<f64>,
+    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
+    pub mail_texts: Option<Vec<models::MailTexts>>,
+    /// The name that guests see.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
+    /// none.
+    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
+    pub payment_methods: Option<Vec<models::NamedMethod>>,
+    /// The payment terms that rate plans can choose by name.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
+    /// The phone number for guests, with country code.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<Option<String>>,
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The postcode. An import with another city does not keep it.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<Option<String>>,
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
+    /// The region or island, by which guests can search. An import with another city does not keep it.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<Option<String>>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
+    pub seasons: Option<Vec<models::Season>>,
+    /// 0 (none) to 5.
+    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
+    pub stars: Option<i32>,
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+    /// tax of an extra is added if the list lacks it.
+    #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Vec<models::TaxRule>>,
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
+    #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
+    /// Taxes with an amount for each person and night.
+    #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
+    pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<Option<i32>>,
+    /// Its texts in other languages, with at most 100,000 characters together.
+    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
+    pub translations: Option<Vec<models::Translation>>,
+    /// The VAT id, or another tax number, for invoices and receipts.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<Option<String>>,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
+    pub vat_on_fees: Option<bool>,
+}
+
+/// A hotel, its room types or its rate plans changed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::HotelEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A value that was accepted, but is probably wrong.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelWarning {
+    /// Why the value is doubtful.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+    #[serde(rename = "pointer")]
+    pub pointer: String,
+}
+
 /// A passport or a similar document.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct IdentityDocument {
@@ -5971,7 +8260,7 @@ pub struct IdentityDocument {
     /// The kind of an identity document.
     #[serde(rename = "kind")]
     pub kind: models::IdentityDocumentKind,
-    /// Its number. Without `desk:write` or `exports:read` at the property, or without a recent sign-in, it is read as
+    /// Its number. Without `desk:write` or `exports:read` at the hotel, or without a recent sign-in, it is read as
     /// `***` and at most its last three characters. Sending that back keeps the stored number.
     #[serde(rename = "number")]
     pub number: String,
@@ -6036,7 +8325,7 @@ pub struct ImportReservationsParams {
 /// The result of an item.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportResult {
-    /// The property's id, if the item could be read.
+    /// The hotel's id, if the item could be read.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
     /// The number of the item, from 1: its position in the array, or its line.
@@ -6045,7 +8334,7 @@ pub struct ImportResult {
     /// Why it failed.
     #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
     pub problem: Option<models::ImportProblem>,
-    /// The property's reference, if the item could be read.
+    /// The hotel's reference, if the item could be read.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The outcome.
@@ -6054,13 +8343,13 @@ pub struct ImportResult {
     /// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
     /// none.
     #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
-    pub warnings: Option<Vec<models::PropertyWarning>>,
+    pub warnings: Option<Vec<models::HotelWarning>>,
 }
 
 /// The results of all items.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportResults {
-    /// How many properties were created.
+    /// How many hotels were created.
     #[serde(rename = "created")]
     pub created: i32,
     /// How many items failed.
@@ -6069,10 +8358,10 @@ pub struct ImportResults {
     /// In the order of the request, without empty lines.
     #[serde(rename = "items")]
     pub items: Vec<models::ImportResult>,
-    /// How many properties were already as described.
+    /// How many hotels were already as described.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
-    /// How many properties were updated.
+    /// How many hotels were updated.
     #[serde(rename = "updated")]
     pub updated: i32,
 }
@@ -6121,7 +8410,7 @@ crate::values::open_enum! {
     }
 }
 
-/// An invitation to the staff of a property.
+/// An invitation to the staff of a hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Invitation {
     /// The email address
@@ -6168,9 +8457,9 @@ pub struct Invoice {
     #[serde(rename = "due_on")]
     pub due_on: String,
     /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
-    #[serde(rename = "folio_lines")]
-    pub folio_lines: Vec<i64>,
-    /// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+    #[serde(rename = "folio_line_numbers")]
+    pub folio_line_numbers: Vec<i64>,
+    /// Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
     #[serde(rename = "has_xml")]
     pub has_xml: bool,
     /// SHA-256 of its content with `previous_hash`, in hexadecimal.
@@ -6192,7 +8481,7 @@ pub struct Invoice {
     /// Equal charges share a line.
     #[serde(rename = "lines")]
     pub lines: Vec<models::InvoiceLine>,
-    /// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+    /// Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of
     /// their own, which begins with `TEST-`.
     #[serde(rename = "number")]
     pub number: String,
@@ -6208,7 +8497,7 @@ pub struct Invoice {
     /// The payments that make up `paid`, by date.
     #[serde(rename = "payments")]
     pub payments: Vec<models::InvoicePayment>,
-    /// The `hash` of the property's previous document; zeros for the first.
+    /// The `hash` of the hotel's previous document; zeros for the first.
     #[serde(rename = "previous_hash")]
     pub previous_hash: String,
     /// The reservation; absent on the invoice of a company.
@@ -6221,6 +8510,9 @@ pub struct Invoice {
     /// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
     #[serde(rename = "simplified")]
     pub simplified: bool,
+    /// Whether it is marked as a test. Tests have their own series of numbers.
+    #[serde(rename = "test")]
+    pub test: bool,
     /// The sum of its charges on the folio.
     #[serde(rename = "total")]
     pub total: models::Money,
@@ -6256,23 +8548,60 @@ pub struct InvoiceCreate {
     /// erasure.
     #[serde(rename = "buyer", skip_serializing_if = "Option::is_none")]
     pub buyer: Option<models::Buyer>,
-    /// The language of the document, a tag of BCP 47; by default the guest's.
+    /// The language of the document, such as `de` or `pt-PT`; by default the guest's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
-    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
-    pub lines: Option<Vec<i64>>,
-    /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
-    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
-    pub paid: Option<models::Money>,
-    /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The
-    /// charges of a company are invoiced on its account.
+    #[serde(rename = "line_numbers", skip_serializing_if = "Option::is_none")]
+    pub line_numbers: Option<Vec<i32>>,
+    /// The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker.
+    /// The charges of a company are invoiced on its account.
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<models::Payer>,
-    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
-    /// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    /// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With
+    /// 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
     pub payment_days: Option<i32>,
+    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+    /// is.
+    #[serde(rename = "prepaid_amount", skip_serializing_if = "Option::is_none")]
+    pub prepaid_amount: Option<i64>,
+}
+
+/// An invoice or a credit note was issued or imported.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::InvoiceEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+crate::values::open_enum! {
+    /// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+    InvoiceDetail {
+        HotelVatId = "hotel_vat_id",
+        BuyerAddress = "buyer_address",
+    }
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceEventData {
+    /// An invoice or a credit note, without its buyer and its lines.
+    #[serde(rename = "object")]
+    pub object: models::EventInvoice,
 }
 
 crate::values::open_enum! {
@@ -6292,30 +8621,30 @@ pub struct InvoiceLine {
     /// The date of the first charge.
     #[serde(rename = "from")]
     pub from: String,
+    /// With `levy_name`: `sales`, `service_charge` or `tourist`.
+    #[serde(rename = "levy_kind", skip_serializing_if = "Option::is_none")]
+    pub levy_kind: Option<String>,
+    /// If the line itself is a service charge or a tax other than VAT: its name.
+    #[serde(rename = "levy_name", skip_serializing_if = "Option::is_none")]
+    pub levy_name: Option<String>,
+    /// With `levy_name`: its rate. Absent for a tax with an amount for each person and night.
+    #[serde(rename = "levy_percent", skip_serializing_if = "Option::is_none")]
+    pub levy_percent: Option<f64>,
     /// In minor units; negative for a discount or a reversal.
     #[serde(rename = "net_amount")]
     pub net_amount: i64,
-    /// The rate of VAT; absent if it is not subject to VAT.
-    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
-    pub percent: Option<f64>,
     /// The number of nights or items.
     #[serde(rename = "quantity")]
     pub quantity: i32,
     /// The reservation, on the invoice of a company.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
-    /// With `tax_name`: `sales`, `service_charge` or `tourist`.
-    #[serde(rename = "tax_kind", skip_serializing_if = "Option::is_none")]
-    pub tax_kind: Option<String>,
-    /// If the line is a service charge or a tax other than VAT: its name.
-    #[serde(rename = "tax_name", skip_serializing_if = "Option::is_none")]
-    pub tax_name: Option<String>,
-    /// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
-    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
-    pub tax_percent: Option<f64>,
     /// The date of the last charge; for nights, the morning after the last.
     #[serde(rename = "to")]
     pub to: String,
+    /// The rate of VAT; absent if it is not subject to VAT.
+    #[serde(rename = "vat_percent", skip_serializing_if = "Option::is_none")]
+    pub vat_percent: Option<f64>,
 }
 
 /// One page of a list.
@@ -6343,8 +8672,8 @@ pub struct InvoicePayment {
     #[serde(rename = "date")]
     pub date: String,
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-    #[serde(rename = "paid_by")]
-    pub paid_by: String,
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
 }
 
 /// An invoice or a credit note in an export.
@@ -6381,6 +8710,26 @@ pub struct InvoiceRecords {
     pub items: Vec<models::InvoiceRecord>,
 }
 
+/// The open amount of an invoice changed, a credit note cancelled it, or its buyer was erased.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::InvoiceEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// The VAT at one rate.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceVat {
@@ -6393,7 +8742,7 @@ pub struct InvoiceVat {
     /// The rate; absent for amounts that are not subject to VAT.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
-    /// The property's name for it; absent without a rate.
+    /// The hotel's name for it; absent without a rate.
     #[serde(rename = "tax_name", skip_serializing_if = "Option::is_none")]
     pub tax_name: Option<String>,
 }
@@ -6405,7 +8754,7 @@ pub struct Invoicing {
     #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
     pub bic: Option<String>,
     /// Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is
-    /// true without an entry in the property's `acknowledged_uncertified`.
+    /// true without an entry in the hotel's `acknowledged_uncertified`.
     #[serde(rename = "disabled", skip_serializing_if = "Option::is_none")]
     pub disabled: Option<bool>,
     /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
@@ -6473,22 +8822,13 @@ pub struct JournalEntryPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-crate::values::open_enum! {
-    /// A file format of the journal.
-    JournalFormat {
-        Csv = "csv",
-        Beancount = "beancount",
-        Datev = "datev",
-    }
-}
-
 /// An amount on an account: one side of an entry, or a balance.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct JournalPosting {
     /// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.
     #[serde(rename = "account")]
     pub account: String,
-    /// By the property's present `accounting`.
+    /// By the hotel's present `accounting`.
     #[serde(rename = "account_number", skip_serializing_if = "Option::is_none")]
     pub account_number: Option<String>,
     /// In minor units. Debits are positive, and credits negative.
@@ -6515,8 +8855,8 @@ crate::values::open_enum! {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct LastUpgrade {
     /// The full backup that was made before it: its path on a single machine, its id in a cluster
-    #[serde(rename = "backup", skip_serializing_if = "Option::is_none")]
-    pub backup: Option<String>,
+    #[serde(rename = "backup_name", skip_serializing_if = "Option::is_none")]
+    pub backup_name: Option<String>,
     /// When it was completed
     #[serde(rename = "completed_at")]
     pub completed_at: String,
@@ -6524,8 +8864,8 @@ pub struct LastUpgrade {
     #[serde(rename = "from_release")]
     pub from_release: String,
     /// Its steps, one line each
-    #[serde(rename = "steps")]
-    pub steps: Vec<String>,
+    #[serde(rename = "step_descriptions")]
+    pub step_descriptions: Vec<String>,
     /// The release after it
     #[serde(rename = "to_release")]
     pub to_release: String,
@@ -6537,7 +8877,7 @@ pub struct LedgerBalance {
     /// Its parts. A deposit has one for each rate of VAT.
     #[serde(rename = "accounts")]
     pub accounts: Vec<models::JournalPosting>,
-    /// Positive if it is owed to the property. A deposit is negative.
+    /// Positive if it is owed to the hotel. A deposit is negative.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
     /// In the ledger `companies`, which includes portals and agents.
@@ -6664,6 +9004,9 @@ pub struct ListBlocksParams {
     /// Only those whose first night is this one or an earlier one
     #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
+    /// Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -6771,17 +9114,9 @@ pub struct ListClosuresParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListCompaniesParams {
-    /// The maximum number of items of the page. If omitted, the page has all items.
-    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
-    pub limit: Option<i32>,
-    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
-    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
-    pub cursor: Option<String>,
-}
-
-/// Query parameters.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListCreditNotesParams {
+    /// Only if changed at or after this instant
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -6825,6 +9160,17 @@ pub struct ListDestinationsParams {
     #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListDoorAccessParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -6958,6 +9304,74 @@ pub struct ListGuestsParams {
     /// records: only `exportPersonalData` and `erasePersonalData` take them
     #[serde(rename = "in_register", skip_serializing_if = "Option::is_none")]
     pub in_register: Option<bool>,
+    /// Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or
+    /// `in_register`
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListHotelClientsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListHotelReservationsParams {
+    /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+    /// booking
+    #[serde(rename = "date_type", skip_serializing_if = "Option::is_none")]
+    pub date_type: Option<models::BookingDateType>,
+    /// The first date
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The last date, included
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// Only with this status
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::ReservationStatus>,
+    /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+    #[serde(rename = "source", skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
+    /// Only of this company
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// Only pick-ups of this block
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
+    /// Only if changed at or after this instant, in the order of the changes
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListHotelSecurityEntriesParams {
+    /// Only entries of this kind
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<String>,
+    /// Only actions of this user, OAuth client or service
+    #[serde(rename = "actor", skip_serializing_if = "Option::is_none")]
+    pub actor: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -6969,60 +9383,9 @@ pub struct ListGuestsParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListHotelsParams {
-    /// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
-    /// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
-    /// required.
-    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
-    pub city: Option<String>,
-    /// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
-    #[serde(rename = "near", skip_serializing_if = "Option::is_none")]
-    pub near: Option<String>,
-    /// The radius around `near`, in kilometres. The default is 25.
-    #[serde(rename = "radius_km", skip_serializing_if = "Option::is_none")]
-    pub radius_km: Option<f64>,
-    /// The check-in date. Requires `check_out`.
-    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
-    pub check_in: Option<String>,
-    /// The check-out date, at most 60 nights after `check_in`.
-    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
-    pub check_out: Option<String>,
-    /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
-    /// each room if there are more rooms.
-    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
-    pub guests: Option<i32>,
-    /// In place of `guests`: the number of adults, to which the `children` are added.
-    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
-    pub adults: Option<i32>,
-    /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
-    #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
-    pub children: Option<String>,
-    /// The number of rooms, all of one room type.
-    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
-    pub rooms: Option<i32>,
-    /// The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest
-    /// price of a night.
-    #[serde(rename = "min_price", skip_serializing_if = "Option::is_none")]
-    pub min_price: Option<i64>,
-    /// The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest
-    /// price of a night.
-    #[serde(rename = "max_price", skip_serializing_if = "Option::is_none")]
-    pub max_price: Option<i64>,
-    /// The accepted numbers of stars, separated by commas, such as `4,5`.
-    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
-    pub stars: Option<String>,
-    /// The required amenities, separated by commas, such as `wifi,pool`.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<String>,
-    /// Whether only offers are considered whose cancellation is free until a later time than now. Without dates,
-    /// hotels with such a rate plan are returned.
-    #[serde(rename = "free_cancellation", skip_serializing_if = "Option::is_none")]
-    pub free_cancellation: Option<bool>,
-    /// Whether the response has `count`, the number of hotels on all pages.
-    #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
-    pub count: Option<bool>,
-    /// The sort order. The default is `recommended`.
-    #[serde(rename = "sort", skip_serializing_if = "Option::is_none")]
-    pub sort: Option<models::HotelSort>,
+    /// Only if changed at or after this instant.
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -7077,12 +9440,9 @@ pub struct ListJournalEntriesParams {
     /// The last day, included
     #[serde(rename = "to")]
     pub to: String,
-    /// Also the entries that the open day has so far. Not with `format`
+    /// Also the entries that the open day has so far
     #[serde(rename = "preview", skip_serializing_if = "Option::is_none")]
     pub preview: Option<bool>,
-    /// The format of a file. SDKs read only pages; they get the files in the archive
-    #[serde(rename = "format", skip_serializing_if = "Option::is_none")]
-    pub format: Option<models::JournalFormat>,
     /// The maximum number of items of the page; 1,000 by default
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -7313,6 +9673,17 @@ pub struct ListPendingReviewsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListPhotosParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListPromotionCodesParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
@@ -7324,21 +9695,7 @@ pub struct ListPromotionCodesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListPropertiesParams {
-    /// Only if changed at or after this instant.
-    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
-    pub updated_since: Option<String>,
-    /// The maximum number of items of the page.
-    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
-    pub limit: Option<i32>,
-    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
-    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
-    pub cursor: Option<String>,
-}
-
-/// Query parameters.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListPropertyPhotosParams {
+pub struct ListRatePlansParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -7349,57 +9706,7 @@ pub struct ListPropertyPhotosParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListPropertyReservationsParams {
-    /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
-    /// booking
-    #[serde(rename = "date_type", skip_serializing_if = "Option::is_none")]
-    pub date_type: Option<models::BookingDateType>,
-    /// The first date
-    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
-    pub from: Option<String>,
-    /// The last date, included
-    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
-    pub to: Option<String>,
-    /// Only with this status
-    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
-    pub status: Option<models::ReservationStatus>,
-    /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
-    #[serde(rename = "source", skip_serializing_if = "Option::is_none")]
-    pub source: Option<String>,
-    /// Only of this company
-    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
-    pub company_id: Option<String>,
-    /// Only pick-ups of this block
-    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
-    pub block_id: Option<String>,
-    /// The maximum number of items of the page.
-    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
-    pub limit: Option<i32>,
-    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
-    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
-    pub cursor: Option<String>,
-}
-
-/// Query parameters.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListPropertySecurityEntriesParams {
-    /// Only entries of this kind
-    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
-    pub kind: Option<String>,
-    /// Only actions of this user, OAuth client or service
-    #[serde(rename = "actor", skip_serializing_if = "Option::is_none")]
-    pub actor: Option<String>,
-    /// The maximum number of items of the page.
-    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
-    pub limit: Option<i32>,
-    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
-    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
-    pub cursor: Option<String>,
-}
-
-/// Query parameters.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ListRatePlansParams {
+pub struct ListRefundReceiptsParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -7449,6 +9756,17 @@ pub struct ListReservationInvoicesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListReservationNotesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListReservationsParams {
     /// Only reservations of this hotel, for its staff
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
@@ -7481,6 +9799,17 @@ pub struct ListReservationsParams {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListReviewsParams {
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListRoomFaultsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -7576,10 +9905,13 @@ pub struct ListStaysParams {
     /// Only in the room with this number on its door. Case is ignored.
     #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
     pub room_number: Option<String>,
-    /// The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default,
-    /// all that are in house are listed, and for other statuses the hotel's business date counts.
-    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
-    pub date: Option<String>,
+    /// Only with this date of departure, for the statuses `in_house` and `departed`. By default all that are in house
+    /// are listed, or those that have departed on the hotel's business date.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
+    /// Only with this check-in date, for the other statuses. By default the hotel's business date.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -7712,8 +10044,8 @@ pub struct LostPeriod {
     pub unread_portals: Vec<String>,
 }
 
-/// The property's own texts for emails to guests, in one language. Without a text in their language, guests get
-/// the English one, else the one in the property's language.
+/// The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the
+/// English one, else the one in the hotel's language.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct MailTexts {
     /// Plain text for the email on the day after departure.
@@ -7736,6 +10068,19 @@ pub struct MailTexts {
 }
 
 crate::values::open_enum! {
+    /// The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out`
+    /// goes to the safe or the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count`
+    /// states the cash in the drawer.
+    ManualCashKind {
+        CashIn = "cash_in",
+        CashOut = "cash_out",
+        Payout = "payout",
+        TipPayout = "tip_payout",
+        Count = "count",
+    }
+}
+
+crate::values::open_enum! {
     /// The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
     /// drinks.
     MealPlan {
@@ -7755,6 +10100,84 @@ crate::values::open_enum! {
         Cash = "cash",
         Voucher = "voucher",
     }
+}
+
+/// The minibar of a room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Minibar {
+    /// The articles that can be posted.
+    #[serde(rename = "articles")]
+    pub articles: Vec<models::MinibarArticle>,
+    /// Those that can be charged: of guests who are in the room, or have left it today. The earliest is first.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::MinibarStay>,
+}
+
+/// An article with a price.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MinibarArticle {
+    /// Its price in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The currency of `amount` (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The article.
+    #[serde(rename = "extra_id")]
+    pub extra_id: String,
+    /// Its name.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+/// An article on a folio.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MinibarLine {
+    /// Its line on the folio.
+    #[serde(rename = "line_number")]
+    pub line_number: i32,
+    /// The name of the article.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// How many of it.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+    /// Whether you have posted it, and it is neither paid nor invoiced.
+    #[serde(rename = "reversible")]
+    pub reversible: bool,
+}
+
+/// The articles that guests have taken from a minibar.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MinibarPosting {
+    /// Of the minibar's `articles`.
+    #[serde(rename = "articles")]
+    pub articles: Vec<models::ConsumedArticle>,
+    /// That of one of the minibar's `stays`, so that the next guests are never charged in its place.
+    #[serde(rename = "first_night")]
+    pub first_night: String,
+}
+
+/// The stay to which an article was posted by mistake.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MinibarReversal {
+    /// That of one of the minibar's `stays`.
+    #[serde(rename = "first_night")]
+    pub first_night: String,
+}
+
+/// A stay as housekeeping sees it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct MinibarStay {
+    /// Whether its guests have left the room.
+    #[serde(rename = "departed")]
+    pub departed: bool,
+    /// Its first night in the room.
+    #[serde(rename = "first_night")]
+    pub first_night: String,
+    /// The articles that anybody has posted to it today.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::MinibarLine>,
 }
 
 /// An amount of money.
@@ -7787,12 +10210,12 @@ pub struct NamedCancellationRule {
     /// The terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
-    /// Unique within the property. Guests do not see it.
+    /// Unique within the hotel. Guests do not see it.
     #[serde(rename = "name")]
     pub name: String,
 }
 
-/// A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+/// A payment method that the hotel takes beside `cash`, `card_terminal` and `bank_transfer`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NamedMethod {
     /// Whether staff can choose it.
@@ -7813,7 +10236,7 @@ pub struct NamedMethod {
 /// Payment terms that rate plans choose by their name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NamedPaymentRule {
-    /// Unique within the property. Guests do not see it.
+    /// Unique within the hotel. Guests do not see it.
     #[serde(rename = "name")]
     pub name: String,
     /// The terms.
@@ -7909,9 +10332,9 @@ pub struct NightPrice {
 /// A price of a rate plan.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NightPriceUpdate {
-    /// The price of a room for a night, in minor units; null: the seasonal price again.
+    /// The price of a room for a night, in minor units; null: the seasonal price again; absent: unchanged.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<i64>,
+    pub amount: Option<Option<i64>>,
     /// The rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
@@ -7987,11 +10410,11 @@ pub struct NodeLoad {
     #[serde(rename = "cpu_cores")]
     pub cpu_cores: f64,
     /// Number of groups that it leads
-    #[serde(rename = "leaders")]
-    pub leaders: i32,
+    #[serde(rename = "leader_count")]
+    pub leader_count: i32,
     /// Number of replicas
-    #[serde(rename = "replicas")]
-    pub replicas: i32,
+    #[serde(rename = "replica_count")]
+    pub replica_count: i32,
 }
 
 /// The program that a node runs, or ran last.
@@ -8084,8 +10507,8 @@ pub struct OAuthClient {
     #[serde(rename = "grant_types")]
     pub grant_types: Vec<models::GrantType>,
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
-    #[serde(rename = "hotels")]
-    pub hotels: Vec<String>,
+    #[serde(rename = "hotel_ids")]
+    pub hotel_ids: Vec<String>,
     /// The client type.
     #[serde(rename = "kind")]
     pub kind: models::OAuthClientKind,
@@ -8116,8 +10539,8 @@ pub struct OAuthClientCreate {
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
     /// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
     /// sign in to it keep their roles at these hotels only.
-    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
-    pub hotels: Option<Vec<String>>,
+    #[serde(rename = "hotel_ids", skip_serializing_if = "Option::is_none")]
+    pub hotel_ids: Option<Vec<String>>,
     /// The default is `confidential`.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<models::OAuthClientKind>,
@@ -8172,10 +10595,9 @@ pub struct OAuthClientPage {
 /// A rotation of a client's secret.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OAuthClientRotateSecret {
-    /// How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day).
-    /// Use 0 if the previous secret may be known to others.
-    #[serde(rename = "overlap_secs", skip_serializing_if = "Option::is_none")]
-    pub overlap_secs: Option<i32>,
+    /// How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
+    #[serde(rename = "overlap_seconds", skip_serializing_if = "Option::is_none")]
+    pub overlap_seconds: Option<i32>,
 }
 
 /// Changes. Absent members are unchanged.
@@ -8188,8 +10610,8 @@ pub struct OAuthClientUpdate {
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
     /// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
     /// sign in to it keep their roles at these hotels only.
-    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
-    pub hotels: Option<Vec<String>>,
+    #[serde(rename = "hotel_ids", skip_serializing_if = "Option::is_none")]
+    pub hotel_ids: Option<Vec<String>>,
     /// The name on the consent page.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -8343,14 +10765,14 @@ pub struct OfferPayment {
     /// What confirms the booking; for different rooms, the most that one of them asks for.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
+    /// The amount that confirms the booking.
+    #[serde(rename = "due_now")]
+    pub due_now: models::Money,
     /// The later charges of the saved card. Omitted if there are none.
     #[serde(rename = "later", skip_serializing_if = "Option::is_none")]
     pub later: Option<Vec<models::ScheduledCharge>>,
-    /// The amount that confirms the booking.
-    #[serde(rename = "now")]
-    pub now: models::Money,
-    /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the
-    /// hold with `by_transfer`.
+    /// Present if `due_now` can be paid by bank transfer instead, within so many days and before the arrival: confirm
+    /// the hold with `by_transfer`.
     #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
     pub transfer_days: Option<i32>,
 }
@@ -8385,7 +10807,15 @@ pub struct OpenAmounts {
     pub overdue_up_to_90_days: models::Money,
 }
 
-/// A record of a property, in the form that an import takes over.
+/// Another end of an option.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OptionExtend {
+    /// Its last day, from today to the check-in date.
+    #[serde(rename = "option_until")]
+    pub option_until: String,
+}
+
+/// A record of a hotel, in the form that an import takes over.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OriginalRecord {
     /// The kind of a record in an export. A `reservation` can be an open option.
@@ -8563,6 +10993,17 @@ pub struct ParkedRowRelease {
     pub action: models::ReleaseAction,
 }
 
+/// A new password.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PasswordChange {
+    /// The new password, 10 to 128 characters
+    #[serde(rename = "new_password")]
+    pub new_password: String,
+    /// The current password
+    #[serde(rename = "password")]
+    pub password: String,
+}
+
 /// A new password, authorized by a link from a mail.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PasswordResetConfirm {
@@ -8582,17 +11023,6 @@ pub struct PasswordResetCreate {
     pub email: String,
 }
 
-/// A new password.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PasswordUpdate {
-    /// The current password
-    #[serde(rename = "current")]
-    pub current: String,
-    /// The new password, 10 to 128 characters
-    #[serde(rename = "new")]
-    pub new: String,
-}
-
 /// Who pays.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Payer {
@@ -8602,7 +11032,7 @@ pub struct Payer {
     /// The lines of a `company` go to its account, and are no part of the reservation's balance.
     #[serde(rename = "kind")]
     pub kind: models::PayerKind,
-    /// Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+    /// Of a `guest`: the stay.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
 }
@@ -8619,9 +11049,9 @@ crate::values::open_enum! {
 /// A payment.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Payment {
-    /// The amount; 0 for a payment that only saves a card. Absent until it is known.
+    /// In minor units; 0 for a payment that only saves a card. Absent until it is known.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// Why staff has to act; empty if nothing is to be done.
     #[serde(rename = "attention")]
     pub attention: Vec<models::PaymentAttention>,
@@ -8631,9 +11061,9 @@ pub struct Payment {
     /// When it was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
-    /// The receipts of the refunds, in the order of their numbers.
-    #[serde(rename = "credit_notes")]
-    pub credit_notes: Vec<models::CreditNote>,
+    /// The currency of `amount` (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// The chargebacks and inquiries of the cardholder, the oldest first.
     #[serde(rename = "disputes")]
     pub disputes: Vec<models::Dispute>,
@@ -8649,24 +11079,27 @@ pub struct Payment {
     /// The invoice that it was recorded for.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
-    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
-    /// property's `payment_methods`.
-    #[serde(rename = "method")]
-    pub method: String,
-    /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
-    /// erasure.
-    #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
-    pub method_name: Option<String>,
     /// The action that the guest has to take, while `requires_action`.
     #[serde(rename = "next_action", skip_serializing_if = "Option::is_none")]
     pub next_action: Option<models::NextAction>,
     /// The payer that it was made for, if it names one.
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<models::Payer>,
+    /// How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the
+    /// hotel's `payment_methods`.
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
+    /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
+    /// erasure.
+    #[serde(rename = "payment_method_name", skip_serializing_if = "Option::is_none")]
+    pub payment_method_name: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
     /// or recovery a new series begins: `R-20270601093000-000001`.
     #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
     pub receipt_number: Option<String>,
+    /// The receipts of the refunds, in the order of their numbers.
+    #[serde(rename = "refund_receipts")]
+    pub refund_receipts: Vec<models::RefundReceipt>,
     /// The refunded amount; absent if nothing was refunded.
     #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
     pub refunded: Option<models::Money>,
@@ -8692,6 +11125,9 @@ pub struct Payment {
     /// The history.
     #[serde(rename = "timeline")]
     pub timeline: Vec<models::TimelineEntry>,
+    /// When it or one of its refunds was last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
     /// The day on which the money arrived, if staff has entered one.
     #[serde(rename = "value_date", skip_serializing_if = "Option::is_none")]
     pub value_date: Option<String>,
@@ -8712,11 +11148,11 @@ crate::values::open_enum! {
 /// A payment to start.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentCreate {
-    /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-    /// are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
-    /// paid in full. Staff can enter any amount above 0.
+    /// A part of the balance of a confirmed reservation, in minor units of its currency. By default all that is due;
+    /// taxes that are paid at the hotel are part of that only for the methods of staff. By card, a hold and a change
+    /// that waits for its payment are paid in full. Staff can enter any amount above 0.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
     /// document. Without it, a payment settles the invoices without days to pay and then the rest of the guest's
     /// part, unless it is a bank transfer of exactly an invoice's open amount.
@@ -8744,6 +11180,106 @@ pub struct PaymentCreate {
     pub value_date: Option<String>,
 }
 
+/// A payment began.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A dispute was decided against the hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentDisputeLostEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A dispute changed, without a decision.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentDisputeUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A dispute was decided for the hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentDisputeWonEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A chargeback or an inquiry began.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentDisputedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 crate::values::open_enum! {
     /// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     PaymentDue {
@@ -8752,6 +11288,34 @@ crate::values::open_enum! {
         Guarantee = "guarantee",
         AtHotel = "at_hotel",
     }
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentEventData {
+    /// A payment.
+    #[serde(rename = "object")]
+    pub object: models::EventPayment,
+}
+
+/// A payment ended without money.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentFailedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// Why a payment failed.
@@ -8765,19 +11329,19 @@ pub struct PaymentFailure {
 /// A payment link to mail.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentLinkCreate {
-    /// By default the amount that was requested before, or the unpaid deposit, or else all that is due without
-    /// `taxes_at_hotel`.
+    /// In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is
+    /// due without `taxes_at_hotel`.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
 }
 
 crate::values::open_enum! {
-    /// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+    /// How a guest for whom staff books pays.
     PaymentMode {
-        Sandbox = "sandbox",
-        Test = "test",
-        Live = "live",
-        None = "none",
+        Card = "card",
+        AtHotel = "at_hotel",
+        Link = "link",
+        Deposit = "deposit",
     }
 }
 
@@ -8799,12 +11363,15 @@ pub struct PaymentPage {
 /// An amount that the guest was asked to pay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentRequest {
-    /// The part that is still unpaid.
+    /// The part that is still unpaid, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// When the link was mailed.
     #[serde(rename = "at")]
     pub at: String,
+    /// The currency code (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// Why it was mailed.
     #[serde(rename = "reason")]
     pub reason: models::PaymentRequestReason,
@@ -8822,6 +11389,26 @@ crate::values::open_enum! {
     }
 }
 
+/// The guest has to authenticate a payment (3-D Secure).
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentRequiresActionEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// The payment terms of a rate plan.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentRule {
@@ -8832,9 +11419,9 @@ pub struct PaymentRule {
     /// The payment that is due when booking.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
-    /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    /// The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
-    pub percent: Option<i32>,
+    pub percent: Option<f64>,
 }
 
 /// The settings for a card form of your own.
@@ -8842,7 +11429,7 @@ pub struct PaymentRule {
 pub struct PaymentSettings {
     /// The bank. Money moves in the mode `live` only.
     #[serde(rename = "mode")]
-    pub mode: models::PaymentMode,
+    pub mode: models::PaymentsPaymentMode,
     /// The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It
     /// is no secret.
     #[serde(rename = "publishable_key", skip_serializing_if = "Option::is_none")]
@@ -8862,6 +11449,46 @@ crate::values::open_enum! {
     }
 }
 
+/// A payment was received.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentSucceededEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// Any other change of a payment's status or of its refunded amount.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::PaymentEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// Why a payment is voided.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentVoid {
@@ -8872,6 +11499,16 @@ pub struct PaymentVoid {
     /// The reason, for staff.
     #[serde(rename = "reason")]
     pub reason: String,
+}
+
+crate::values::open_enum! {
+    /// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+    PaymentsPaymentMode {
+        Sandbox = "sandbox",
+        Test = "test",
+        Live = "live",
+        None = "none",
+    }
 }
 
 /// The figures of a date. Revenue is without taxes, and after discounts.
@@ -9016,6 +11653,24 @@ pub struct PreviewChannelConnectionParams {
     pub from: Option<String>,
 }
 
+/// A price that staff has agreed with the guest.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PriceAgreement {
+    /// In minor units, with the taxes that are part of the total. Extras are added to it.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are
+    /// booked.
+    #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
+    pub offer: Option<String>,
+    /// What `amount` is for.
+    #[serde(rename = "per")]
+    pub per: models::AgreedPriceUnit,
+    /// Of a reservation with several rooms: the only one whose price changes.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
+}
+
 crate::values::open_enum! {
     /// A part of the price of a night.
     PricePart {
@@ -9030,8 +11685,8 @@ crate::values::open_enum! {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PrivacyErasure {
     /// Whether an account was closed
-    #[serde(rename = "account")]
-    pub account: bool,
+    #[serde(rename = "account_closed")]
+    pub account_closed: bool,
     /// The number of guest records that were removed
     #[serde(rename = "guest_record_count")]
     pub guest_record_count: i64,
@@ -9055,9 +11710,6 @@ pub struct PrivacyErasure {
 /// The personal data of one person.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PrivacyExport {
-    /// The account with this address. Absent for the managers of hotels
-    #[serde(rename = "account", skip_serializing_if = "Option::is_none")]
-    pub account: Option<models::ExportedAccount>,
     /// The bookings from portals that wait for a hotel's staff
     #[serde(rename = "channel_messages")]
     pub channel_messages: Vec<models::ExportedMessage>,
@@ -9067,10 +11719,10 @@ pub struct PrivacyExport {
     /// The reservations in which another address has replaced this one
     #[serde(rename = "former_reservation_ids")]
     pub former_reservation_ids: Vec<String>,
-    /// The person's records at properties
+    /// The person's records at hotels
     #[serde(rename = "guest_records")]
     pub guest_records: Vec<models::ExportedGuest>,
-    /// The properties to whose staff the address is invited
+    /// The hotels to whose staff the address is invited
     #[serde(rename = "invited_hotel_ids")]
     pub invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
@@ -9088,6 +11740,9 @@ pub struct PrivacyExport {
     /// The reviews of the stays
     #[serde(rename = "reviews")]
     pub reviews: Vec<models::Review>,
+    /// The account with this address. Absent for the managers of hotels
+    #[serde(rename = "user", skip_serializing_if = "Option::is_none")]
+    pub user: Option<models::ExportedAccount>,
 }
 
 /// Data that an erasure leaves.
@@ -9133,7 +11788,7 @@ pub struct PrivacyRequest {
     /// The email address, regardless of case
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+    /// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's
     /// rooms in those of others, but no account. Or the id of a person in the guest register, from `listGuests` with
     /// `in_register`
     #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
@@ -9340,1034 +11995,6 @@ pub struct PromotionUpdate {
     pub weekdays: Option<Vec<models::Weekday>>,
 }
 
-/// A property.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Property {
-    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-    /// instead.
-    #[serde(rename = "absorbs_tax_changes")]
-    pub absorbs_tax_changes: bool,
-    /// The numbers of the journal's accounts, and the details for DATEV.
-    #[serde(rename = "accounting")]
-    pub accounting: models::Accounting,
-    /// The features that the property may use although its country requires a certified system, which Auberge is not.
-    /// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-    /// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-    /// empty.
-    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
-    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
-    /// Whether the hotel can be booked.
-    #[serde(rename = "active")]
-    pub active: bool,
-    /// Street and number, as far as known.
-    #[serde(rename = "address")]
-    pub address: String,
-    /// Identifiers such as `wifi` and `pool`, sorted.
-    #[serde(rename = "amenities")]
-    pub amenities: Vec<String>,
-    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-    /// with other coordinates does not keep it.
-    #[serde(rename = "approximate_position")]
-    pub approximate_position: bool,
-    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
-    pub articles: Option<Vec<models::Article>>,
-    /// The cancellation policies that rate plans can choose by name.
-    #[serde(rename = "cancellation_policies")]
-    pub cancellation_policies: Vec<models::NamedCancellationRule>,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-    /// nights.
-    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
-    pub card_incidentals_max: Option<i64>,
-    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
-    #[serde(rename = "cash_payments")]
-    pub cash_payments: models::CashPayments,
-    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-    /// is not rounded.
-    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
-    pub cash_step_amount: Option<i64>,
-    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-    /// recorded from it on.
-    #[serde(rename = "check_in_time")]
-    pub check_in_time: String,
-    /// When check-out ends, in local time.
-    #[serde(rename = "check_out_time")]
-    pub check_out_time: String,
-    /// The name of the city, town or village. Any place is accepted.
-    #[serde(rename = "city")]
-    pub city: String,
-    /// The colour of its pages, mails and documents.
-    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
-    pub colour: Option<String>,
-    /// ISO 3166-1 alpha-2.
-    #[serde(rename = "country")]
-    pub country: String,
-    /// The currency of all its prices (ISO 4217).
-    #[serde(rename = "currency")]
-    pub currency: String,
-    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-    /// the day's actions.
-    #[serde(rename = "day_end_time")]
-    pub day_end_time: String,
-    /// Plain text.
-    #[serde(rename = "description")]
-    pub description: String,
-    /// The address for mails to the hotel.
-    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
-    pub email: Option<String>,
-    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
-    pub emergency_list_time: Option<String>,
-    /// The services that guests can add to a stay, and the compulsory charges.
-    #[serde(rename = "extras")]
-    pub extras: Vec<models::Extra>,
-    /// The settings of the guest register.
-    #[serde(rename = "guest_register")]
-    pub guest_register: models::RegisterSettings,
-    /// Its id, which follows from the reference.
-    #[serde(rename = "id")]
-    pub id: String,
-    /// The settings for invoices. Issued invoices do not change with them.
-    #[serde(rename = "invoicing")]
-    pub invoicing: models::Invoicing,
-    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-    /// default.
-    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
-    pub language: Option<String>,
-    /// Degrees north.
-    #[serde(rename = "latitude")]
-    pub latitude: f64,
-    /// Degrees east.
-    #[serde(rename = "longitude")]
-    pub longitude: f64,
-    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
-    pub mail_texts: Option<Vec<models::MailTexts>>,
-    /// The name that guests see.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-    /// none.
-    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
-    pub payment_methods: Option<Vec<models::NamedMethod>>,
-    /// The payment terms that rate plans can choose by name.
-    #[serde(rename = "payment_terms")]
-    pub payment_terms: Vec<models::NamedPaymentRule>,
-    /// The phone number for guests, with country code.
-    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
-    pub phone: Option<String>,
-    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
-    #[serde(rename = "photos")]
-    pub photos: Vec<String>,
-    /// The postcode. An import with another city does not keep it.
-    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
-    pub postcode: Option<String>,
-    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
-    pub promotions: Option<Vec<models::Promotion>>,
-    /// The rating by guests, 0 to 10; 0 without a rating.
-    #[serde(rename = "rating")]
-    pub rating: f64,
-    /// Your own reference of the property.
-    #[serde(rename = "reference")]
-    pub reference: String,
-    /// The region or island, by which guests can search. An import with another city does not keep it.
-    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
-    pub region: Option<String>,
-    /// The room types.
-    #[serde(rename = "room_types")]
-    pub room_types: Vec<models::PropertyRoomType>,
-    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-    #[serde(rename = "seasons")]
-    pub seasons: Vec<models::Season>,
-    /// 0 (none) to 5.
-    #[serde(rename = "stars")]
-    pub stars: i32,
-    /// Only in the response to a change with `dry_run`.
-    #[serde(rename = "tax_change", skip_serializing_if = "Option::is_none")]
-    pub tax_change: Option<models::TaxChangePreview>,
-    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-    /// tax of an extra is added if the list lacks it.
-    #[serde(rename = "taxes")]
-    pub taxes: Vec<models::TaxRule>,
-    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
-    #[serde(rename = "time_zone")]
-    pub time_zone: String,
-    /// Taxes with an amount for each person and night.
-    #[serde(rename = "tourist_taxes")]
-    pub tourist_taxes: Vec<models::TouristTax>,
-    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
-    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
-    pub transfer_days: Option<i32>,
-    /// Its texts in other languages, with at most 100,000 characters together.
-    #[serde(rename = "translations")]
-    pub translations: Vec<models::Translation>,
-    /// When it was last changed.
-    #[serde(rename = "updated_at")]
-    pub updated_at: String,
-    /// The VAT id, or another tax number, for invoices and receipts.
-    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
-    pub vat_id: Option<String>,
-    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
-    #[serde(rename = "vat_on_fees")]
-    pub vat_on_fees: bool,
-    /// Values of the location that do not fit the coordinates. Omitted if there are none.
-    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
-    pub warnings: Option<Vec<models::PropertyWarning>>,
-}
-
-/// Changes to the calendars of a property: at most 5,000 updates.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyCalendarUpdate {
-    /// The room types that change.
-    #[serde(rename = "room_types")]
-    pub room_types: Vec<models::RoomTypeCalendarUpdate>,
-}
-
-/// A property, with the members of an import line.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyCreate {
-    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-    /// instead. An import that lacks it keeps the stored value.
-    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
-    pub absorbs_tax_changes: Option<bool>,
-    /// The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
-    /// value.
-    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
-    pub accounting: Option<models::Accounting>,
-    /// The features that the property may use although its country requires a certified system, which Auberge is not.
-    /// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-    /// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-    /// empty. An import that lacks it keeps the stored value.
-    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
-    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
-    /// Whether the hotel can be booked.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// Street and number, as far as known.
-    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
-    pub address: Option<String>,
-    /// Identifiers such as `wifi` and `pool`, sorted.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-    /// with other coordinates does not keep it. An import that lacks it keeps the stored value.
-    #[serde(rename = "approximate_position", skip_serializing_if = "Option::is_none")]
-    pub approximate_position: Option<bool>,
-    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
-    /// import that lacks it keeps the stored value.
-    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
-    pub articles: Option<Vec<models::ArticleCreate>>,
-    /// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
-    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
-    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-    /// nights. An import that lacks it keeps the stored value.
-    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
-    pub card_incidentals_max: Option<i64>,
-    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An
-    /// import that lacks it keeps the stored value.
-    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
-    pub cash_payments: Option<models::CashPayments>,
-    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-    /// is not rounded. An import that lacks it keeps the stored value.
-    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
-    pub cash_step_amount: Option<i64>,
-    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-    /// recorded from it on. An import that lacks it keeps the stored value.
-    #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
-    pub check_in_time: Option<String>,
-    /// When check-out ends, in local time. An import that lacks it keeps the stored value.
-    #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
-    pub check_out_time: Option<String>,
-    /// The name of the city, town or village. Any place is accepted.
-    #[serde(rename = "city")]
-    pub city: String,
-    /// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
-    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
-    pub colour: Option<String>,
-    /// ISO 3166-1 alpha-2.
-    #[serde(rename = "country")]
-    pub country: String,
-    /// The currency of all its prices (ISO 4217).
-    #[serde(rename = "currency")]
-    pub currency: String,
-    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-    /// the day's actions. An import that lacks it keeps the stored value.
-    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
-    pub day_end_time: Option<String>,
-    /// Plain text.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// The address for mails to the hotel.
-    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
-    pub email: Option<String>,
-    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that
-    /// lacks it keeps the stored value.
-    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
-    pub emergency_list_time: Option<String>,
-    /// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
-    /// stored value.
-    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
-    pub extras: Option<Vec<models::ExtraCreate>>,
-    /// The settings of the guest register. An import that lacks it keeps the stored value.
-    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
-    pub guest_register: Option<models::RegisterSettings>,
-    /// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
-    /// value.
-    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
-    pub invoicing: Option<models::Invoicing>,
-    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-    /// default. An import that lacks it keeps the stored value.
-    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
-    pub language: Option<String>,
-    /// Degrees north.
-    #[serde(rename = "latitude")]
-    pub latitude: f64,
-    /// Degrees east.
-    #[serde(rename = "longitude")]
-    pub longitude: f64,
-    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-    /// An import that lacks it keeps the stored value.
-    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
-    pub mail_texts: Option<Vec<models::MailTexts>>,
-    /// The name that guests see.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-    /// none. An import that lacks it keeps the stored value.
-    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
-    pub payment_methods: Option<Vec<models::NamedMethod>>,
-    /// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
-    /// The phone number for guests, with country code. An import that lacks it keeps the stored value.
-    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
-    pub phone: Option<String>,
-    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
-    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
-    pub postcode: Option<String>,
-    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
-    /// it keeps the stored value.
-    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
-    pub promotions: Option<Vec<models::Promotion>>,
-    /// The rating by guests, 0 to 10; 0 without a rating.
-    #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
-    pub rating: Option<f64>,
-    /// Your own reference of the property.
-    #[serde(rename = "reference")]
-    pub reference: String,
-    /// The region or island, by which guests can search. An import with another city does not keep it. An import that
-    /// lacks it keeps the stored value.
-    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
-    pub region: Option<String>,
-    /// The room types.
-    #[serde(rename = "room_types")]
-    pub room_types: Vec<models::PropertyRoomTypeCreate>,
-    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
-    /// import that lacks it keeps the stored value.
-    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
-    pub seasons: Option<Vec<models::Season>>,
-    /// 0 (none) to 5.
-    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
-    pub stars: Option<i32>,
-    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-    /// tax of an extra is added if the list lacks it.
-    #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
-    pub taxes: Option<Vec<models::TaxRule>>,
-    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
-    #[serde(rename = "time_zone")]
-    pub time_zone: String,
-    /// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
-    #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
-    pub tourist_taxes: Option<Vec<models::TouristTax>>,
-    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
-    /// keeps the stored value.
-    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
-    pub transfer_days: Option<i32>,
-    /// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
-    /// stored value.
-    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
-    pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
-    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
-    pub vat_id: Option<String>,
-    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
-    /// import that lacks it keeps the stored value.
-    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
-    pub vat_on_fees: Option<bool>,
-}
-
-/// One page of a list.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyPage {
-    /// The items of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::Property>,
-    /// The cursor of the next page; null after the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-    /// again later, from the first page.
-    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
-    pub unreachable: Option<Vec<String>>,
-}
-
-/// A photo that staff has uploaded.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyPhoto {
-    /// A description of the photo, for guests who cannot see it.
-    #[serde(rename = "alt_text")]
-    pub alt_text: String,
-    /// The height of the largest file, in pixels.
-    #[serde(rename = "height")]
-    pub height: i32,
-    /// Its id.
-    #[serde(rename = "id")]
-    pub id: String,
-    /// Whether it is the logo of the property.
-    #[serde(rename = "logo")]
-    pub logo: bool,
-    /// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
-    /// the smallest file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
-    #[serde(rename = "path")]
-    pub path: String,
-    /// The room type that it shows. Omitted for a photo of the property as a whole.
-    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
-    pub room_type_id: Option<String>,
-    /// The width of the largest file, in pixels.
-    #[serde(rename = "width")]
-    pub width: i32,
-}
-
-/// A photo to add.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyPhotoCreate {
-    /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-    #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
-    pub alt_text: Option<String>,
-    /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A
-    /// baseline JPEG can have 210 megapixels, and other files 50.
-    #[serde(rename = "image")]
-    pub image: String,
-    /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
-    /// pixels.
-    #[serde(rename = "logo", skip_serializing_if = "Option::is_none")]
-    pub logo: Option<bool>,
-    /// The room type that it shows. Without it, it shows the property as a whole.
-    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
-    pub room_type_id: Option<String>,
-}
-
-/// One page of a list.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyPhotoPage {
-    /// The items of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::PropertyPhoto>,
-    /// The cursor of the next page; null after the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-    /// again later, from the first page.
-    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
-    pub unreachable: Option<Vec<String>>,
-}
-
-/// Changes to a photo. Absent fields are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyPhotoUpdate {
-    /// A description of the photo, for guests who cannot see it.
-    #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
-    pub alt_text: Option<String>,
-    /// The place among the photos of the property, from 1. Lists show the first photo.
-    #[serde(rename = "position", skip_serializing_if = "Option::is_none")]
-    pub position: Option<i32>,
-    /// The room type that it shows; null for the property as a whole.
-    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
-    pub room_type_id: Option<Option<String>>,
-}
-
-/// A rate plan. In a request, it updates the one with its reference, else with its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRatePlan {
-    /// Whether it is sold.
-    #[serde(rename = "active")]
-    pub active: bool,
-    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-    /// numbers pay `amount`, but never less than fewer adults.
-    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
-    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-    /// base.
-    #[serde(rename = "amount")]
-    pub amount: i64,
-    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    #[serde(rename = "cancellation")]
-    pub cancellation: models::CancellationRule,
-    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
-    pub cancellation_policy: Option<String>,
-    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-    /// applies.
-    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
-    pub child_amounts: Option<Vec<models::ChildAmount>>,
-    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-    /// seasonal prices.
-    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
-    pub derived_from: Option<models::Derivation>,
-    /// Whether promotion codes do not lower its prices. Absent: they do.
-    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
-    pub excludes_promotions: Option<bool>,
-    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
-    #[serde(rename = "id")]
-    pub id: String,
-    /// The most days from booking to arrival.
-    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
-    pub max_advance_days: Option<i32>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-    /// on it.
-    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
-    pub meal_amount: Option<i64>,
-    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<models::MealPlan>,
-    /// The fewest days from booking to arrival.
-    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
-    pub min_advance_days: Option<i32>,
-    /// The name that guests see; unique within the room type.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
-    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
-    pub negotiated: Option<bool>,
-    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-    /// repeat them.
-    #[serde(rename = "payment")]
-    pub payment: models::PaymentRule,
-    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<String>,
-    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// All of them apply, in addition to those of the calendar.
-    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
-    pub restrictions: Option<Vec<models::StayRestriction>>,
-    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-    /// applies.
-    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
-    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
-    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
-    pub stay_discounts: Option<Vec<models::StayDiscount>>,
-}
-
-/// A rate plan. In a request, it updates the one with its reference, else with its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRatePlanCreate {
-    /// Whether it is sold.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-    /// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
-    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
-    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-    /// base.
-    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<i64>,
-    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
-    pub cancellation: Option<models::CancellationRule>,
-    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
-    pub cancellation_policy: Option<String>,
-    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-    /// applies. An import that lacks it keeps the stored value.
-    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
-    pub child_amounts: Option<Vec<models::ChildAmount>>,
-    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-    /// seasonal prices.
-    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
-    pub derived_from: Option<models::Derivation>,
-    /// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
-    /// value.
-    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
-    pub excludes_promotions: Option<bool>,
-    /// The most days from booking to arrival. An import that lacks it keeps the stored value.
-    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
-    pub max_advance_days: Option<i32>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-    /// on it.
-    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
-    pub meal_amount: Option<i64>,
-    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<models::MealPlan>,
-    /// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
-    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
-    pub min_advance_days: Option<i32>,
-    /// The name that guests see; unique within the room type.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
-    /// keeps the stored value.
-    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
-    pub negotiated: Option<bool>,
-    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-    /// repeat them. An import that lacks it keeps the stored value.
-    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
-    pub payment: Option<models::PaymentRule>,
-    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks
-    /// it keeps the stored value.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<String>,
-    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
-    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
-    pub restrictions: Option<Vec<models::StayRestriction>>,
-    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-    /// applies. An import that lacks it keeps the stored value.
-    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
-    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
-    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
-    /// lacks it keeps the stored value.
-    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
-    pub stay_discounts: Option<Vec<models::StayDiscount>>,
-}
-
-/// One page of a list.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRatePlanPage {
-    /// The items of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::PropertyRatePlan>,
-    /// The cursor of the next page; null after the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-    /// again later, from the first page.
-    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
-    pub unreachable: Option<Vec<String>>,
-}
-
-/// Changes. Absent members are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRatePlanUpdate {
-    /// Whether it is sold.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-    /// numbers pay `amount`, but never less than fewer adults.
-    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
-    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
-    /// base.
-    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<Option<i64>>,
-    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
-    pub cancellation: Option<Option<models::CancellationRule>>,
-    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
-    pub cancellation_policy: Option<Option<String>>,
-    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-    /// applies.
-    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
-    pub child_amounts: Option<Vec<models::ChildAmount>>,
-    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
-    /// seasonal prices.
-    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
-    pub derived_from: Option<Option<models::Derivation>>,
-    /// Whether promotion codes do not lower its prices. Absent: they do.
-    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
-    pub excludes_promotions: Option<bool>,
-    /// The most days from booking to arrival.
-    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
-    pub max_advance_days: Option<Option<i32>>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend
-    /// on it.
-    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
-    pub meal_amount: Option<i64>,
-    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<Option<models::MealPlan>>,
-    /// The fewest days from booking to arrival.
-    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
-    pub min_advance_days: Option<i32>,
-    /// The name that guests see; unique within the room type.
-    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
-    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
-    pub negotiated: Option<bool>,
-    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
-    /// repeat them.
-    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
-    pub payment: Option<Option<models::PaymentRule>>,
-    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<Option<String>>,
-    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<Option<String>>,
-    /// All of them apply, in addition to those of the calendar.
-    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
-    pub restrictions: Option<Vec<models::StayRestriction>>,
-    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
-    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
-    /// applies.
-    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
-    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
-    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
-    pub stay_discounts: Option<Vec<models::StayDiscount>>,
-}
-
-/// A room type. In an import, it updates the one with its reference, else with its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomType {
-    /// Whether it is sold.
-    #[serde(rename = "active")]
-    pub active: bool,
-    /// Identifiers such as `balcony`, sorted.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// One entry for each bed, sorted.
-    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
-    pub beds: Option<Vec<models::Bed>>,
-    /// So many children under 2 in a room do not count towards `sleeps`.
-    #[serde(rename = "cots")]
-    pub cots: i32,
-    /// Plain text.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
-    #[serde(rename = "id")]
-    pub id: String,
-    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-    /// booking.
-    #[serde(rename = "max_overbooking")]
-    pub max_overbooking: i32,
-    /// The name that guests see; unique within the property.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The rate plans. Stored ones that a request lacks go off sale.
-    #[serde(rename = "rate_plans")]
-    pub rate_plans: Vec<models::PropertyRatePlan>,
-    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// The number of rooms on nights without a calendar entry.
-    #[serde(rename = "rooms")]
-    pub rooms: i32,
-    /// Price factors by month and weekday.
-    #[serde(rename = "season")]
-    pub season: models::SeasonFactors,
-    /// The floor area in square metres. In a request, 0 removes it.
-    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
-    pub size_m2: Option<i32>,
-    /// The maximum number of guests in one room.
-    #[serde(rename = "sleeps")]
-    pub sleeps: i32,
-}
-
-/// A room type. In an import, it updates the one with its reference, else with its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomTypeCreate {
-    /// Whether it is sold.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// One entry for each bed, sorted. An import that lacks it keeps the stored value.
-    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
-    pub beds: Option<Vec<models::Bed>>,
-    /// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
-    /// value.
-    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
-    pub cots: Option<i32>,
-    /// Plain text. An import that lacks it keeps the stored value.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-    /// booking. An import that lacks it keeps the stored value.
-    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
-    pub max_overbooking: Option<i32>,
-    /// The name that guests see; unique within the property.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
-    /// keeps the stored value.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The rate plans. Stored ones that a request lacks go off sale.
-    #[serde(rename = "rate_plans")]
-    pub rate_plans: Vec<models::PropertyRatePlanCreate>,
-    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// The number of rooms on nights without a calendar entry.
-    #[serde(rename = "rooms")]
-    pub rooms: i32,
-    /// Price factors by month and weekday. An import that lacks it keeps the stored value.
-    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
-    pub season: Option<models::SeasonFactors>,
-    /// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
-    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
-    pub size_m2: Option<i32>,
-    /// The maximum number of guests in one room.
-    #[serde(rename = "sleeps")]
-    pub sleeps: i32,
-}
-
-/// One page of a list.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomTypePage {
-    /// The items of this page.
-    #[serde(rename = "items")]
-    pub items: Vec<models::PropertyRoomType>,
-    /// The cursor of the next page; null after the last page.
-    #[serde(rename = "next_cursor")]
-    pub next_cursor: Option<String>,
-    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
-    /// again later, from the first page.
-    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
-    pub unreachable: Option<Vec<String>>,
-}
-
-/// Changes. Absent members are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomTypeUpdate {
-    /// Whether it is sold.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// Identifiers such as `balcony`, sorted.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// One entry for each bed, sorted.
-    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
-    pub beds: Option<Vec<models::Bed>>,
-    /// So many children under 2 in a room do not count towards `sleeps`.
-    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
-    pub cots: Option<i32>,
-    /// Plain text.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
-    /// booking.
-    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
-    pub max_overbooking: Option<i32>,
-    /// The name that guests see; unique within the property.
-    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The rate plans. Stored ones that a request lacks go off sale.
-    #[serde(rename = "rate_plans", skip_serializing_if = "Option::is_none")]
-    pub rate_plans: Option<Vec<models::PropertyRatePlanCreate>>,
-    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<Option<String>>,
-    /// The number of rooms on nights without a calendar entry.
-    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
-    pub rooms: Option<i32>,
-    /// Price factors by month and weekday.
-    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
-    pub season: Option<Option<models::SeasonFactors>>,
-    /// The floor area in square metres. In a request, 0 removes it.
-    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
-    pub size_m2: Option<Option<i32>>,
-    /// The maximum number of guests in one room.
-    #[serde(rename = "sleeps", skip_serializing_if = "Option::is_none")]
-    pub sleeps: Option<i32>,
-}
-
-/// Changes. Absent members are unchanged.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyUpdate {
-    /// Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
-    /// instead.
-    #[serde(rename = "absorbs_tax_changes", skip_serializing_if = "Option::is_none")]
-    pub absorbs_tax_changes: Option<bool>,
-    /// The numbers of the journal's accounts, and the details for DATEV.
-    #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
-    pub accounting: Option<Option<models::Accounting>>,
-    /// The features that the property may use although its country requires a certified system, which Auberge is not.
-    /// In such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused.
-    /// With one, that is recorded in the security log. A change of the country clears the list. Omitted if it is
-    /// empty.
-    #[serde(rename = "acknowledged_uncertified", skip_serializing_if = "Option::is_none")]
-    pub acknowledged_uncertified: Option<Vec<models::FiscalFeature>>,
-    /// Whether the hotel can be booked.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// Street and number, as far as known.
-    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
-    pub address: Option<String>,
-    /// Identifiers such as `wifi` and `pool`, sorted.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
-    /// with other coordinates does not keep it.
-    #[serde(rename = "approximate_position", skip_serializing_if = "Option::is_none")]
-    pub approximate_position: Option<bool>,
-    /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-    #[serde(rename = "articles", skip_serializing_if = "Option::is_none")]
-    pub articles: Option<Vec<models::ArticleCreate>>,
-    /// The cancellation policies that rate plans can choose by name.
-    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
-    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
-    /// nights.
-    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
-    pub card_incidentals_max: Option<Option<i64>>,
-    /// Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
-    #[serde(rename = "cash_payments", skip_serializing_if = "Option::is_none")]
-    pub cash_payments: Option<models::CashPayments>,
-    /// The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
-    /// is not rounded.
-    #[serde(rename = "cash_step_amount", skip_serializing_if = "Option::is_none")]
-    pub cash_step_amount: Option<Option<i64>>,
-    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
-    /// recorded from it on.
-    #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
-    pub check_in_time: Option<String>,
-    /// When check-out ends, in local time.
-    #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
-    pub check_out_time: Option<String>,
-    /// The name of the city, town or village. Any place is accepted.
-    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
-    pub city: Option<String>,
-    /// The colour of its pages, mails and documents.
-    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
-    pub colour: Option<Option<String>>,
-    /// ISO 3166-1 alpha-2.
-    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
-    pub country: Option<String>,
-    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-    /// the day's actions.
-    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
-    pub day_end_time: Option<String>,
-    /// Plain text.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
-    /// The address for mails to the hotel.
-    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
-    pub email: Option<Option<String>>,
-    /// The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting
-    /// it, or changing `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-    #[serde(rename = "emergency_list_time", skip_serializing_if = "Option::is_none")]
-    pub emergency_list_time: Option<Option<String>>,
-    /// The services that guests can add to a stay, and the compulsory charges.
-    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
-    pub extras: Option<Vec<models::ExtraCreate>>,
-    /// The settings of the guest register.
-    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
-    pub guest_register: Option<Option<models::RegisterSettings>>,
-    /// The settings for invoices. Issued invoices do not change with them.
-    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
-    pub invoicing: Option<Option<models::Invoicing>>,
-    /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
-    /// default.
-    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
-    pub language: Option<Option<String>>,
-    /// Degrees north.
-    #[serde(rename = "latitude", skip_serializing_if = "Option::is_none")]
-    pub latitude: Option<f64>,
-    /// Degrees east.
-    #[serde(rename = "longitude", skip_serializing_if = "Option::is_none")]
-    pub longitude: Option<f64>,
-    /// Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-    #[serde(rename = "mail_texts", skip_serializing_if = "Option::is_none")]
-    pub mail_texts: Option<Vec<models::MailTexts>>,
-    /// The name that guests see.
-    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are
-    /// none.
-    #[serde(rename = "payment_methods", skip_serializing_if = "Option::is_none")]
-    pub payment_methods: Option<Vec<models::NamedMethod>>,
-    /// The payment terms that rate plans can choose by name.
-    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
-    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
-    /// The phone number for guests, with country code.
-    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
-    pub phone: Option<Option<String>>,
-    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The postcode. An import with another city does not keep it.
-    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
-    pub postcode: Option<Option<String>>,
-    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
-    pub promotions: Option<Vec<models::Promotion>>,
-    /// The region or island, by which guests can search. An import with another city does not keep it.
-    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
-    pub region: Option<Option<String>>,
-    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
-    pub seasons: Option<Vec<models::Season>>,
-    /// 0 (none) to 5.
-    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
-    pub stars: Option<i32>,
-    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
-    /// tax of an extra is added if the list lacks it.
-    #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
-    pub taxes: Option<Vec<models::TaxRule>>,
-    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
-    #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
-    pub time_zone: Option<String>,
-    /// Taxes with an amount for each person and night.
-    #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
-    pub tourist_taxes: Option<Vec<models::TouristTax>>,
-    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
-    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
-    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
-    pub transfer_days: Option<Option<i32>>,
-    /// Its texts in other languages, with at most 100,000 characters together.
-    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
-    pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for invoices and receipts.
-    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
-    pub vat_id: Option<Option<String>>,
-    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
-    /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
-    #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
-    pub vat_on_fees: Option<bool>,
-}
-
-/// A value that was accepted, but is probably wrong.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyWarning {
-    /// Why the value is doubtful.
-    #[serde(rename = "detail")]
-    pub detail: String,
-    /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
-    #[serde(rename = "pointer")]
-    pub pointer: String,
-}
-
 /// A rate plan: the conditions of a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RatePlan {
@@ -10411,7 +12038,7 @@ pub struct RatePlanRestriction {
     pub rate_plan_id: String,
 }
 
-/// Changes to the restrictions of one rate plan. Absent fields are unchanged.
+/// Changes to the restrictions of one rate plan. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RatePlanRestrictionUpdate {
     /// Whether the nights are closed for sale.
@@ -10434,6 +12061,34 @@ pub struct RatePlanRestrictionUpdate {
     pub rate_plan_id: String,
 }
 
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RatesEventData {
+    /// The prices and restrictions of a room type.
+    #[serde(rename = "object")]
+    pub object: models::EventRates,
+}
+
+/// Prices or restrictions changed on some nights.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RatesUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RatesEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RebalanceClusterParams {
@@ -10442,7 +12097,7 @@ pub struct RebalanceClusterParams {
     pub dry_run: Option<bool>,
 }
 
-/// The open items of all companies of a property.
+/// The open items of all companies of a hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReceivablesReport {
     /// The sums of all companies.
@@ -10593,8 +12248,8 @@ pub struct RecordPayment {
     #[serde(rename = "date")]
     pub date: String,
     /// As in reports.
-    #[serde(rename = "method")]
-    pub method: String,
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
 }
 
 /// The money of a booking in an export that is not yet settled with its portal.
@@ -10618,8 +12273,8 @@ pub struct RecordReview {
     #[serde(rename = "author")]
     pub author: String,
     /// From 1 to 10.
-    #[serde(rename = "rating")]
-    pub rating: i32,
+    #[serde(rename = "score")]
+    pub score: i32,
     /// Empty if the guest only rated the stay.
     #[serde(rename = "text")]
     pub text: String,
@@ -10702,12 +12357,15 @@ pub struct RecordTax {
 /// A refund.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Refund {
-    /// An amount of money.
+    /// In minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// When it was requested.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The currency code (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// `ref_…`
     #[serde(rename = "id")]
     pub id: String,
@@ -10727,7 +12385,7 @@ pub struct Refund {
     /// How staff paid the guest, because the bank could not.
     #[serde(rename = "settled_otherwise", skip_serializing_if = "Option::is_none")]
     pub settled_otherwise: Option<String>,
-    /// The `method` with which it was settled.
+    /// The payment method with which it was settled.
     #[serde(rename = "settled_with", skip_serializing_if = "Option::is_none")]
     pub settled_with: Option<String>,
     /// The status of a refund.
@@ -10741,17 +12399,17 @@ pub struct Refund {
 /// A refund to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RefundCreate {
-    /// The amount; by default all that is left.
+    /// In minor units of the payment's currency; by default all that is left.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
-    /// are `lines`.
+    /// are `line_numbers`.
     #[serde(rename = "beyond_credit", skip_serializing_if = "Option::is_none")]
     pub beyond_credit: Option<models::BeyondCredit>,
-    /// The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
-    /// `amount` is by default all that is left of them. Without them, it lowers the payer's nights first.
-    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
-    pub lines: Option<Vec<i64>>,
+    /// The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by
+    /// default all that is left of them. Without them, it lowers the payer's nights first.
+    #[serde(rename = "line_numbers", skip_serializing_if = "Option::is_none")]
+    pub line_numbers: Option<Vec<i64>>,
     /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
     /// payment's own method.
     #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
@@ -10759,6 +12417,34 @@ pub struct RefundCreate {
     /// The reason, which the guest reads.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+}
+
+/// A refund began.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RefundEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundEventData {
+    /// A refund.
+    #[serde(rename = "object")]
+    pub object: models::EventRefund,
 }
 
 /// The meaning of a refund that was made in the bank's dashboard.
@@ -10770,21 +12456,80 @@ pub struct RefundExplain {
     /// One of the reservation's `unexplained_refunds`.
     #[serde(rename = "payment_id")]
     pub payment_id: String,
-    /// The reason of the discount.
+    /// Only staff reads it, and it is erased with the guest.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+}
+
+/// A refund failed, possibly after it had succeeded.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundFailedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RefundEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundReceipt {
+    /// The amount of the refund, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// When it was issued.
+    #[serde(rename = "issued_at")]
+    pub issued_at: String,
+    /// `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
+    /// `RF-20270601093000-000001`.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The refund that it documents.
+    #[serde(rename = "refund_id")]
+    pub refund_id: String,
+    /// The refund receipt that this one reverses, because the bank returned the money of the refund.
+    #[serde(rename = "reverses_receipt_number", skip_serializing_if = "Option::is_none")]
+    pub reverses_receipt_number: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundReceiptPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::RefundReceipt>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// How a guest was paid in another way.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RefundSettle {
-    /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
-    /// else `bank_transfer`.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
     /// For example `Bank transfer of 24 November`.
     #[serde(rename = "note")]
     pub note: String,
+    /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or
+    /// else `bank_transfer`.
+    #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -10794,6 +12539,26 @@ crate::values::open_enum! {
         Succeeded = "succeeded",
         Failed = "failed",
     }
+}
+
+/// A refund was paid.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RefundSucceededEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RefundEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// A stay in the guest register.
@@ -10881,7 +12646,7 @@ pub struct RegisterSettings {
     pub retention_months: Option<i32>,
 }
 
-/// A person in the guest register. The property's `guest_register` decides which details are required; the others
+/// A person in the guest register. The hotel's `guest_register` decides which details are required; the others
 /// are not stored.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RegisteredPerson {
@@ -10962,8 +12727,7 @@ pub struct RemainingReplica {
 }
 
 crate::values::open_enum! {
-    /// The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them:
-    /// `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
+    /// The meaning of rows with the same number, dates and room type.
     RepeatedRows {
         Rooms = "rooms",
         Instalments = "instalments",
@@ -11021,8 +12785,8 @@ pub struct ReplicaMove {
     #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<String>,
     /// The node that the replica or leadership leaves; absent if a replica is only added
-    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
-    pub from: Option<String>,
+    #[serde(rename = "from_node", skip_serializing_if = "Option::is_none")]
+    pub from_node: Option<String>,
     /// `reservations/0`
     #[serde(rename = "group")]
     pub group: String,
@@ -11057,16 +12821,16 @@ pub struct ReplicaMove {
     #[serde(rename = "take")]
     pub take: Vec<String>,
     /// The node that the replica or leadership moves to; absent if a replica is only removed
-    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
-    pub to: Option<String>,
+    #[serde(rename = "to_node", skip_serializing_if = "Option::is_none")]
+    pub to_node: Option<String>,
 }
 
 /// A request to move a replica or leadership.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReplicaMoveCreate {
     /// The node that it leaves; chosen by the directory if absent
-    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
-    pub from: Option<String>,
+    #[serde(rename = "from_node", skip_serializing_if = "Option::is_none")]
+    pub from_node: Option<String>,
     /// `reservations/0`
     #[serde(rename = "group")]
     pub group: String,
@@ -11074,8 +12838,8 @@ pub struct ReplicaMoveCreate {
     #[serde(rename = "leader_only", skip_serializing_if = "Option::is_none")]
     pub leader_only: Option<bool>,
     /// The node that takes the replica or leadership
-    #[serde(rename = "to")]
-    pub to: String,
+    #[serde(rename = "to_node")]
+    pub to_node: String,
 }
 
 /// One page of a list.
@@ -11119,8 +12883,8 @@ pub struct ReportCountry {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportPayments {
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
-    #[serde(rename = "paid_by")]
-    pub paid_by: String,
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
     /// The sum of the payments, in minor units.
     #[serde(rename = "received_amount")]
     pub received_amount: i64,
@@ -11370,6 +13134,9 @@ pub struct Reservation {
     /// The extras in the total. Omitted if there are none.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::BookedExtra>>,
+    /// The fee of a cancellation, a no-show or an early departure.
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
     /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
     /// rest.
     #[serde(rename = "fee_if_cancelled_now")]
@@ -11377,7 +13144,7 @@ pub struct Reservation {
     /// The guest of a reservation.
     #[serde(rename = "guest")]
     pub guest: models::ReservationGuest,
-    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+    /// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
     /// `reservations:read`.
     #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
     pub guest_id: Option<String>,
@@ -11418,9 +13185,6 @@ pub struct Reservation {
     /// staff, and omitted if there is none.
     #[serde(rename = "payout_due", skip_serializing_if = "Option::is_none")]
     pub payout_due: Option<models::Money>,
-    /// The fee of a cancellation, a no-show or an early departure.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
     /// The promotion code whose discount the prices have.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
@@ -11467,6 +13231,9 @@ pub struct Reservation {
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[serde(rename = "taxes_at_hotel", skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
+    /// Whether it was made with a test bank, or at a demo hotel.
+    #[serde(rename = "test")]
+    pub test: bool,
     /// The hotel's time zone.
     #[serde(rename = "time_zone")]
     pub time_zone: String,
@@ -11493,37 +13260,97 @@ pub struct Reservation {
 pub struct ReservationCancel {
     /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
     /// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
+}
+
+/// The guest, a partner, a portal or the hotel cancelled a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCancelledEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// How to change a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationChange {
-    /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
-    /// the difference. Tourist taxes follow the new stay. It needs `refunds:write`.
+    /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+    /// default keeps nothing.
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
+    /// Only for the hotel, in place of `fee`: the guest pays the old price, and a fee or a discount makes up for the
+    /// difference. Tourist taxes follow the new stay. It needs `refunds:write`.
     #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
     pub keep_price: Option<bool>,
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
     #[serde(rename = "offer")]
     pub offer: String,
-    /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
-    /// default keeps nothing.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
 }
 
 /// The terms of an early departure.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCheckOut {
-    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
-    /// the booked departure: the nights since cost nothing.
-    #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
-    pub keep_price: Option<bool>,
     /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
     /// policy.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
+    /// In place of `fee`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    /// booked departure: the nights since cost nothing.
+    #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
+    pub keep_price: Option<bool>,
+}
+
+/// The guests of a reservation's first room have arrived.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCheckedInEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The last stay of a reservation has ended.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCheckedOutEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// The room nights of one reservation in a period.
@@ -11569,6 +13396,26 @@ pub struct ReservationConfirm {
     pub email_code: Option<String>,
 }
 
+/// A reservation became confirmed, also because a check-in, a no-show or a cancellation was undone.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationConfirmedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// A reservation to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCreate {
@@ -11578,13 +13425,13 @@ pub struct ReservationCreate {
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraChoice>>,
-    /// The guest of a reservation.
+    /// The guest of a new reservation.
     #[serde(rename = "guest")]
     pub guest: models::Guest,
     /// Who receives the invoice.
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<models::InvoiceAddress>,
-    /// The sealed offer. Required without `stays`.
+    /// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
     /// Your own reference.
@@ -11596,20 +13443,58 @@ pub struct ReservationCreate {
     /// Your page to which the guest returns from the payment page at `payment.url`.
     #[serde(rename = "return_url", skip_serializing_if = "Option::is_none")]
     pub return_url: Option<String>,
-    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
 }
 
-/// Another end of an option, or another due date of a deposit. Send one of the two.
+/// Rooms were held, or a booking came from a portal or an import. If it is not held, the event of its status
+/// follows.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ReservationExtendDeadline {
-    /// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
-    #[serde(rename = "deposit_due_on", skip_serializing_if = "Option::is_none")]
-    pub deposit_due_on: Option<String>,
-    /// The last day of an open option, from today to the check-in date.
-    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
-    pub option_until: Option<String>,
+pub struct ReservationCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationEventData {
+    /// A reservation, without its guests.
+    #[serde(rename = "object")]
+    pub object: models::EventReservation,
+}
+
+/// A hold ended without payment.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationExpiredEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// The details by which a guest identifies a booking.
@@ -11665,7 +13550,9 @@ pub struct ReservationImport {
     /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
     #[serde(rename = "file", skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// The meaning of rows with the same number, dates and room type.
+    /// The meaning of rows with the same number, dates and room type. `rooms`: each is a room. The others make one
+    /// stay of them: `instalments` adds their prices and payments, `payments` adds only their payments, and `copies`
+    /// adds nothing.
     #[serde(rename = "repeated_rows", skip_serializing_if = "Option::is_none")]
     pub repeated_rows: Option<models::RepeatedRows>,
     /// The meaning of each value that is not recognised, such as `{"status:firm": "confirmed"}`. `skip` leaves out
@@ -11702,8 +13589,8 @@ pub struct ReservationImportGuess {
     #[serde(rename = "detail")]
     pub detail: String,
     /// The lines of the file that it is about; empty for all.
-    #[serde(rename = "lines")]
-    pub lines: Vec<i64>,
+    #[serde(rename = "line_numbers")]
+    pub line_numbers: Vec<i64>,
 }
 
 /// The result of an import.
@@ -11724,7 +13611,7 @@ pub struct ReservationImportResult {
     /// The lines whose stays have overbooked a night.
     #[serde(rename = "overbooked_lines")]
     pub overbooked_lines: Vec<i64>,
-    /// The number of reservations that the property has already.
+    /// The number of reservations that the hotel has already.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
     /// The headings of the columns that are not imported. `columns` can give them a meaning.
@@ -11784,6 +13671,26 @@ crate::values::open_enum! {
     }
 }
 
+/// All stays of a reservation are no-shows.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationNoShowEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// A note for colleagues.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationNote {
@@ -11802,6 +13709,21 @@ pub struct ReservationNote {
     /// The note.
     #[serde(rename = "text")]
     pub text: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationNotePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ReservationNote>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// One page of a list.
@@ -11830,22 +13752,22 @@ pub struct ReservationPayment {
     #[serde(rename = "card", skip_serializing_if = "Option::is_none")]
     pub card: Option<String>,
     /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
-    /// part of `now`.
+    /// part of `due_now`.
     #[serde(rename = "deposit", skip_serializing_if = "Option::is_none")]
     pub deposit: Option<models::UnpaidDeposit>,
     /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them
     /// asks for.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
+    /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+    #[serde(rename = "due_now")]
+    pub due_now: models::Money,
     /// The later charges of the saved card. Omitted if there are none.
     #[serde(rename = "later", skip_serializing_if = "Option::is_none")]
     pub later: Option<Vec<models::ScheduledCharge>>,
-    /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
-    #[serde(rename = "now")]
-    pub now: models::Money,
     /// Present while a payment link that the guest was mailed is unpaid.
-    #[serde(rename = "request", skip_serializing_if = "Option::is_none")]
-    pub request: Option<models::PaymentRequest>,
+    #[serde(rename = "open_request", skip_serializing_if = "Option::is_none")]
+    pub open_request: Option<models::PaymentRequest>,
     /// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold
     /// awaits `payment` or `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest
     /// only.
@@ -11872,7 +13794,7 @@ pub struct ReservationPortalCreate {
     pub external_id: String,
 }
 
-/// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+/// A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor
 /// units.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationRecord {
@@ -11953,9 +13875,12 @@ pub struct ReservationRecordPage {
 /// The state of the refunds.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationRefund {
-    /// The sum of the refunds with this `status`.
+    /// The sum of the refunds with this `status`, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit
     /// from payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the
     /// payment.
@@ -11964,14 +13889,6 @@ pub struct ReservationRefund {
     /// The sum of all refunds, whatever their status is.
     #[serde(rename = "total")]
     pub total: models::Money,
-}
-
-/// Why a cancellation is taken back.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ReservationReinstate {
-    /// It is kept as a note for staff.
-    #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
-    pub reason: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -12002,13 +13919,13 @@ pub struct ReservationStay {
     /// The age of each child.
     #[serde(rename = "children")]
     pub children: Vec<i32>,
-    /// The record of `guest_name` at the property, like `guest_id` of the reservation.
+    /// The record of `guest_name` at the hotel, like `guest_id` of the reservation.
     #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
     pub guest_id: Option<String>,
     /// Who sleeps there, if that is not the guest who has booked.
     #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
     pub guest_name: Option<String>,
-    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+    /// `sty_…`. A change keeps the ids of the rooms that it keeps.
     #[serde(rename = "id")]
     pub id: String,
     /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
@@ -12025,18 +13942,18 @@ pub struct ReservationStay {
     pub status: models::StayStatus,
 }
 
-/// The rooms to add.
+/// The rooms to book.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationStaysCreate {
-    /// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    /// A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
-    /// In place of `offer`: up to ten offers, each with the name of its guest.
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
 }
 
-/// Changes to a reservation. Absent fields are unchanged.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationUpdate {
     /// When the guest plans to arrive, in the hotel's time; null removes it.
@@ -12057,9 +13974,37 @@ pub struct ReservationUpdate {
     pub stays: Option<Vec<models::StayUpdate>>,
 }
 
+/// Any other change of a reservation, such as guest details, an extended hold or a refund.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::ReservationEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A circumstance that did not prevent a request.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationWarning {
+    /// Its kind.
+    #[serde(rename = "code")]
+    pub code: models::ReservationWarningCode,
+}
+
 crate::values::open_enum! {
-    /// A circumstance that did not prevent a request.
-    ReservationWarning {
+    /// The kind of a warning.
+    ReservationWarningCode {
         NoRoom = "no_room",
         RoomOccupied = "room_occupied",
         RoomDirty = "room_dirty",
@@ -12088,12 +14033,12 @@ pub struct Review {
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
-    /// How the guest rates the stay, from 1 to 10.
-    #[serde(rename = "rating")]
-    pub rating: i32,
     /// Why it is not published. Only for rejected reviews.
     #[serde(rename = "rejected_because", skip_serializing_if = "Option::is_none")]
     pub rejected_because: Option<String>,
+    /// How the guest rates the stay, from 1 to 10.
+    #[serde(rename = "score")]
+    pub score: i32,
     /// Whether it is published.
     #[serde(rename = "status")]
     pub status: models::ReviewStatus,
@@ -12137,12 +14082,12 @@ pub struct ReviewCreate {
     #[serde(rename = "author")]
     pub author: String,
     /// How the guest rates the stay, from 1 to 10.
-    #[serde(rename = "rating")]
-    pub rating: i32,
-    /// The text.
+    #[serde(rename = "score")]
+    pub score: i32,
+    /// Plain text, unless the guest only rates the stay.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// The title.
+    /// The title, if there is one.
     #[serde(rename = "title", skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
 }
@@ -12179,7 +14124,7 @@ crate::values::open_enum! {
     }
 }
 
-/// A numbered room on the property's business date.
+/// A numbered room on the hotel's business date.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Room {
     /// Whether new guests have it tonight.
@@ -12260,12 +14205,100 @@ pub struct RoomConditionUpdate {
 /// A room to add.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomCreate {
-    /// As on the door. Unique in the property.
+    /// As on the door. Unique in the hotel.
     #[serde(rename = "number")]
     pub number: String,
     /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
+}
+
+/// A numbered room was added.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RoomEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// A numbered room was removed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomDeletedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RoomEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomEventData {
+    /// A numbered room.
+    #[serde(rename = "object")]
+    pub object: models::EventRoom,
+}
+
+/// Something in a room that needs repair.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomFault {
+    /// The user or client that reported it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// When it was reported.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// What is wrong. It identifies the fault in its room.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// The room.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomFaultPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::RoomFault>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Something in a room that needs repair.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomFaultReport {
+    /// What is wrong. It identifies the fault in its room.
+    #[serde(rename = "description")]
+    pub description: String,
 }
 
 /// A period in which a room is out of order.
@@ -12312,6 +14345,26 @@ pub struct RoomPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// The new rooms of two stays. Both are named, so that a repeat does not swap them back.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomSwap {
+    /// Its first night there. By default the first that is not over.
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// Its first night there. By default the first that is not over.
+    #[serde(rename = "other_from", skip_serializing_if = "Option::is_none")]
+    pub other_from: Option<String>,
+    /// The new room of the other stay.
+    #[serde(rename = "other_room_id")]
+    pub other_room_id: String,
+    /// The stay that gives up that room.
+    #[serde(rename = "other_stay_id")]
+    pub other_stay_id: String,
+    /// The new room of this stay.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
 }
 
 /// A room type: rooms that are sold as equal.
@@ -12389,12 +14442,32 @@ pub struct RoomTypeCalendarUpdate {
 /// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomUpdate {
-    /// As on the door. Unique in the property.
+    /// As on the door. Unique in the hotel.
     #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
     /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
+}
+
+/// A room's number, type, condition or periods out of order changed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::RoomEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// The guests of a block.
@@ -12423,6 +14496,17 @@ pub struct RoomingListResult {
     pub reservation_ids: Vec<String>,
 }
 
+/// Who pays new charges. A `guest` is the guest of each charge's stay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoutingPayer {
+    /// Of a `company`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The lines of a `company` go to its account, and are no part of the reservation's balance.
+    #[serde(rename = "kind")]
+    pub kind: models::PayerKind,
+}
+
 /// A sale without a booking. It was charged and paid in one step.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Sale {
@@ -12438,18 +14522,18 @@ pub struct Sale {
     /// The items that were sold.
     #[serde(rename = "lines")]
     pub lines: Vec<models::SaleLine>,
-    /// The code of its payment method.
-    #[serde(rename = "method")]
-    pub method: String,
-    /// From 1, without gaps.
-    #[serde(rename = "number")]
-    pub number: i32,
     /// The money that was taken. It differs from `total` if cash was rounded.
     #[serde(rename = "paid")]
     pub paid: models::Money,
+    /// The code of its payment method.
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
     /// Present once it is reversed.
     #[serde(rename = "reversal", skip_serializing_if = "Option::is_none")]
     pub reversal: Option<models::SaleReversal>,
+    /// From 1, without gaps.
+    #[serde(rename = "sale_number")]
+    pub sale_number: i32,
     /// The taxes in its lines, by rate.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::FolioTax>,
@@ -12467,9 +14551,37 @@ pub struct SaleCreate {
     /// The items that are sold.
     #[serde(rename = "lines")]
     pub lines: Vec<models::SaleLineCreate>,
-    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
-    #[serde(rename = "method")]
-    pub method: String,
+    /// `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
+    #[serde(rename = "payment_method")]
+    pub payment_method: String,
+}
+
+/// A sale without a booking was recorded.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::SaleEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleEventData {
+    /// A sale without a booking.
+    #[serde(rename = "object")]
+    pub object: models::EventSale,
 }
 
 /// A line of a sale.
@@ -12501,13 +14613,13 @@ pub struct SaleLineCreate {
     /// The text on the receipt. An erasure keeps it, so it must not name a guest.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// One of the property's articles or extras, at its present price and with its tax.
+    /// One of the hotel's articles or extras, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
     /// How many; 1 by default.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
-    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    /// The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
     /// The price of one with its tax, in minor units. With `extra_id`, only for an article that is a `liability`.
@@ -12555,23 +14667,111 @@ pub struct SaleReverse {
     pub reason: String,
 }
 
+/// A sale without a booking was reversed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SaleReversedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::SaleEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// A charge of the saved card.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SavedCardCharge {
-    /// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
+    /// A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
 }
 
 /// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ScheduledCharge {
-    /// An amount of money.
+    /// The amount, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// When it is due.
     #[serde(rename = "at")]
     pub at: String,
+    /// The currency code (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SearchHotelsParams {
+    /// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
+    /// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
+    /// required.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+    #[serde(rename = "near", skip_serializing_if = "Option::is_none")]
+    pub near: Option<String>,
+    /// The radius around `near`, in kilometres. The default is 25.
+    #[serde(rename = "radius_km", skip_serializing_if = "Option::is_none")]
+    pub radius_km: Option<f64>,
+    /// The check-in date. Requires `check_out`.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
+    /// The check-out date, at most 60 nights after `check_in`.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
+    /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+    /// each room if there are more rooms.
+    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
+    pub guests: Option<i32>,
+    /// In place of `guests`: the number of adults, to which the `children` are added.
+    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
+    pub adults: Option<i32>,
+    /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
+    #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
+    pub children: Option<String>,
+    /// The number of rooms, all of one room type.
+    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
+    pub rooms: Option<i32>,
+    /// The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest
+    /// price of a night.
+    #[serde(rename = "min_price", skip_serializing_if = "Option::is_none")]
+    pub min_price: Option<i64>,
+    /// The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest
+    /// price of a night.
+    #[serde(rename = "max_price", skip_serializing_if = "Option::is_none")]
+    pub max_price: Option<i64>,
+    /// The accepted numbers of stars, separated by commas, such as `4,5`.
+    #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
+    pub stars: Option<String>,
+    /// The required amenities, separated by commas, such as `wifi,pool`.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<String>,
+    /// Whether only offers are considered whose cancellation is free until a later time than now. Without dates,
+    /// hotels with such a rate plan are returned.
+    #[serde(rename = "free_cancellation", skip_serializing_if = "Option::is_none")]
+    pub free_cancellation: Option<bool>,
+    /// Whether the response has `count`, the number of hotels on all pages.
+    #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
+    pub count: Option<bool>,
+    /// The sort order. The default is `recommended`.
+    #[serde(rename = "sort", skip_serializing_if = "Option::is_none")]
+    pub sort: Option<models::HotelSort>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// A period of a season, for which rate plans can have prices.
@@ -12596,11 +14796,11 @@ pub struct Season {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SeasonFactors {
     /// From January.
-    #[serde(rename = "months")]
-    pub months: Vec<i32>,
+    #[serde(rename = "month_factors")]
+    pub month_factors: Vec<i32>,
     /// From Monday.
-    #[serde(rename = "weekdays")]
-    pub weekdays: Vec<i32>,
+    #[serde(rename = "weekday_factors")]
+    pub weekday_factors: Vec<i32>,
 }
 
 /// A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
@@ -12609,9 +14809,9 @@ pub struct SeasonalAmount {
     /// The price of a room for a night, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The name of one of the property's `seasons`, in place of dates and weekdays.
-    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
-    pub season: Option<String>,
+    /// The name of one of the hotel's `seasons`, in place of dates and weekdays.
+    #[serde(rename = "season_name", skip_serializing_if = "Option::is_none")]
+    pub season_name: Option<String>,
     /// The first day or night.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
@@ -12637,9 +14837,9 @@ pub struct SecurityEntry {
     /// The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
     #[serde(rename = "actor", skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
-    /// The amount that was charged, given back, paid out or taken off a price
+    /// The amount that was charged, given back, paid out or taken off a price, in minor units
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<models::Money>,
+    pub amount: Option<i64>,
     /// The backup, if a node keeps it
     #[serde(rename = "backup_id", skip_serializing_if = "Option::is_none")]
     pub backup_id: Option<String>,
@@ -12649,6 +14849,9 @@ pub struct SecurityEntry {
     /// When it happened
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The currency of `amount` (ISO 4217)
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// The release before an upgrade
     #[serde(rename = "from_release", skip_serializing_if = "Option::is_none")]
     pub from_release: Option<String>,
@@ -12725,8 +14928,8 @@ pub struct ServiceSettings {
     #[serde(rename = "only_on")]
     pub only_on: Vec<String>,
     /// Replicas of each of its groups, if there are enough nodes
-    #[serde(rename = "replicas")]
-    pub replicas: i32,
+    #[serde(rename = "replica_count")]
+    pub replica_count: i32,
     /// `reservations`
     #[serde(rename = "service")]
     pub service: String,
@@ -12745,8 +14948,8 @@ pub struct ServiceSettingsUpdate {
     #[serde(rename = "only_on", skip_serializing_if = "Option::is_none")]
     pub only_on: Option<Vec<String>>,
     /// Replicas of each of its groups: 1, 3, 5 or 7
-    #[serde(rename = "replicas", skip_serializing_if = "Option::is_none")]
-    pub replicas: Option<i32>,
+    #[serde(rename = "replica_count", skip_serializing_if = "Option::is_none")]
+    pub replica_count: Option<i32>,
     /// `reservations`
     #[serde(rename = "service")]
     pub service: String,
@@ -12802,18 +15005,34 @@ pub struct SessionPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SetCalendarParams {
+    /// If true, nothing changes: the response is the result that the update would have
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SetHotelCalendarParams {
+    /// If true, nothing changes: the response is the result that the update would have
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// A setting that changes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SettingChange {
+    /// The new value
+    #[serde(rename = "new_value")]
+    pub new_value: String,
     /// The old value
-    #[serde(rename = "from")]
-    pub from: String,
+    #[serde(rename = "old_value")]
+    pub old_value: String,
     /// `services.pdf.replicas`
     #[serde(rename = "setting")]
     pub setting: String,
-    /// The new value
-    #[serde(rename = "to")]
-    pub to: String,
 }
 
 crate::values::open_enum! {
@@ -12868,13 +15087,13 @@ crate::values::open_enum! {
     }
 }
 
-/// The staff of a property.
+/// The staff of a hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Staff {
     /// Invitations that are not accepted yet
     #[serde(rename = "invitations")]
     pub invitations: Vec<models::Invitation>,
-    /// By name, without administrators and the staff of all properties
+    /// By name, without administrators and the staff of all hotels
     #[serde(rename = "members")]
     pub members: Vec<models::StaffMember>,
     /// The names of the authors of postings, also of those who have left
@@ -12888,7 +15107,7 @@ pub struct StaffMember {
     /// The email address
     #[serde(rename = "email")]
     pub email: String,
-    /// The name that the property keeps
+    /// The name that the hotel keeps
     #[serde(rename = "name")]
     pub name: String,
     /// The role of a member of staff at a property.
@@ -12910,7 +15129,7 @@ pub struct StaffMemberUpdate {
     pub role: models::StaffRole,
 }
 
-/// The name that a property keeps for a colleague.
+/// The name that a hotel keeps for a colleague.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StaffName {
     /// The name
@@ -12944,8 +15163,28 @@ crate::values::open_enum! {
 pub struct StayCancel {
     /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
     /// partners pay the fee that the room's policy sets.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
+}
+
+/// A stay was cancelled alone, or with its reservation while it was in house or had a door.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayCancelledEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::StayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// A change of the stay, and its cost.
@@ -12963,6 +15202,9 @@ pub struct StayChange {
     /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     #[serde(rename = "due_at_hotel", skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<models::Money>,
+    /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+    #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
+    pub fee: Option<models::Money>,
     /// The number of guests.
     #[serde(rename = "guests")]
     pub guests: i32,
@@ -12973,9 +15215,6 @@ pub struct StayChange {
     /// the new total has to be paid.
     #[serde(rename = "payable")]
     pub payable: models::Money,
-    /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
-    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
-    pub penalty: Option<models::Money>,
     /// The name of the rate plan.
     #[serde(rename = "rate_plan_name")]
     pub rate_plan_name: String,
@@ -13009,6 +15248,46 @@ crate::values::open_enum! {
     }
 }
 
+/// The guests of a room have arrived, or their check-out was undone.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayCheckedInEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::StayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The guests of a room have left.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayCheckedOutEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::StayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
 /// An offer to book together with others.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayCreate {
@@ -13031,6 +15310,14 @@ pub struct StayDiscount {
     pub percent: f64,
 }
 
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayEventData {
+    /// One room of a reservation, with its doors, and without its guests and amounts.
+    #[serde(rename = "object")]
+    pub object: models::EventStay,
+}
+
 /// A night in one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayNight {
@@ -13049,6 +15336,26 @@ pub struct StayNight {
     /// The room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
+}
+
+/// The guests of a room have not come.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayNoShowEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::StayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
@@ -13092,12 +15399,32 @@ crate::values::open_enum! {
 /// A change to one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayUpdate {
-    /// Who sleeps there. Without it, the name is removed.
+    /// Who sleeps there; null removes the name.
     #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
-    pub guest_name: Option<String>,
+    pub guest_name: Option<Option<String>>,
     /// The id of the stay.
     #[serde(rename = "id")]
     pub id: String,
+}
+
+/// The doors of a stay changed, the day of a planned move began, or the stay is expected again.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::StayEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// A Stripe account of a hotel.
@@ -13106,15 +15433,15 @@ pub struct StripeAccount {
     /// When it was replaced or removed.
     #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<String>,
+    /// Why the last comparison failed, if it did. After a 401, the account needs new keys.
+    #[serde(rename = "error", skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
     /// Whether the signing secret of that endpoint was entered. Until then, its events are refused.
     #[serde(rename = "has_webhook_secret")]
     pub has_webhook_secret: bool,
     /// Stripe's id of the account.
     #[serde(rename = "id")]
     pub id: String,
-    /// Why the last comparison failed, if it did. After a 401, the account needs new keys.
-    #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
-    pub problem: Option<String>,
     /// The key for card forms.
     #[serde(rename = "publishable_key")]
     pub publishable_key: String,
@@ -13170,7 +15497,7 @@ pub struct SurgeReview {
     pub kept_reservation_ids: Option<Vec<String>>,
 }
 
-/// The rooms of a property, and their stays.
+/// The rooms of a hotel, and their stays.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TapeChart {
     /// By their first night.
@@ -13180,8 +15507,8 @@ pub struct TapeChart {
     #[serde(rename = "closures")]
     pub closures: Vec<models::Closure>,
     /// By number.
-    #[serde(rename = "rooms")]
-    pub rooms: Vec<models::Room>,
+    #[serde(rename = "numbered_rooms")]
+    pub numbered_rooms: Vec<models::Room>,
 }
 
 /// Consecutive nights of a stay in one room.
@@ -13262,7 +15589,7 @@ crate::values::open_enum! {
     }
 }
 
-/// The progress of the latest change of a property's taxes.
+/// The progress of the latest change of a hotel's taxes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TaxChange {
     /// The number of reservations that have got other taxes.
@@ -13324,9 +15651,8 @@ pub struct TaxRule {
     /// The amount on which it is due. Absent: `price`.
     #[serde(rename = "base", skip_serializing_if = "Option::is_none")]
     pub base: Option<models::TaxBase>,
-    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-    /// new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
-    /// name.
+    /// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+    /// name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// Whether prices already include it.
@@ -13411,16 +15737,16 @@ pub struct TemplateSummaryPage {
     pub unreachable: Option<Vec<String>>,
 }
 
-/// The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+/// The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TestClock {
     /// When it was created, by the server's time.
     #[serde(rename = "created_at")]
     pub created_at: String,
-    /// The property.
+    /// The hotel.
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
-    /// The time at the property.
+    /// The time at the hotel.
     #[serde(rename = "now")]
     pub now: String,
 }
@@ -13436,7 +15762,7 @@ pub struct TestClockAdvance {
 /// A test clock to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TestClockCreate {
-    /// The property.
+    /// The hotel.
     #[serde(rename = "hotel_id")]
     pub hotel_id: String,
     /// Advances the clock to this time at once. If omitted, it shows the server's time.
@@ -13485,8 +15811,8 @@ pub struct TouristTax {
     /// Children below this age are exempt.
     #[serde(rename = "exempt_below_age", skip_serializing_if = "Option::is_none")]
     pub exempt_below_age: Option<i32>,
-    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-    /// new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+    /// Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+    /// name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// The tax is due for this number of nights of a stay at most.
@@ -13546,12 +15872,43 @@ pub struct TrialBalance {
 /// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UnexplainedRefund {
-    /// The part.
+    /// The part, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
+    /// The currency code (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// The payment.
     #[serde(rename = "payment_id")]
     pub payment_id: String,
+}
+
+/// The charges of a reservation that are on no valid invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UninvoicedCharges {
+    /// The booker and the guests who have any. The charges of a company are invoiced on its account.
+    #[serde(rename = "payers")]
+    pub payers: Vec<models::UninvoicedPayer>,
+}
+
+/// The charges of one payer that are on no valid invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UninvoicedPayer {
+    /// The first detail that an invoice without a `buyer` would lack.
+    #[serde(rename = "missing_detail", skip_serializing_if = "Option::is_none")]
+    pub missing_detail: Option<models::InvoiceDetail>,
+    /// Who pays.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
+    /// With `buyer_address`: the greatest total of a simplified invoice in the hotel's country.
+    #[serde(rename = "simplified_total_max", skip_serializing_if = "Option::is_none")]
+    pub simplified_total_max: Option<models::Money>,
+    /// Their sum.
+    #[serde(rename = "total")]
+    pub total: models::Balance,
+    /// Whether the automatic invoice was withheld, because it would have been invalid.
+    #[serde(rename = "withheld")]
+    pub withheld: bool,
 }
 
 /// The charges of a reservation that are on no invoice.
@@ -13571,18 +15928,49 @@ pub struct UninvoicedReservation {
     pub total: models::Balance,
 }
 
+/// An event of a type that this version of the SDK does not know.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UnknownEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The data of an event of an unknown type.
+    #[serde(rename = "data")]
+    pub data: models::UnknownEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The type of the event.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The data of an event of an unknown type.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UnknownEventData {
+    /// The object after the event, as it was sent.
+    #[serde(rename = "object")]
+    pub object: serde_json::Value,
+}
+
 /// A deposit that is due by a date.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UnpaidDeposit {
     /// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
     #[serde(rename = "account_holder", skip_serializing_if = "Option::is_none")]
     pub account_holder: Option<String>,
-    /// The part that is still unpaid.
+    /// The part that is still unpaid, in minor units.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// Its bank.
     #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
     pub bic: Option<String>,
+    /// The currency code (ISO 4217).
+    #[serde(rename = "currency")]
+    pub currency: String,
     /// The last day to pay.
     #[serde(rename = "due_on")]
     pub due_on: String,
@@ -13596,8 +15984,8 @@ pub struct UnpaidDeposit {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct UpdatePropertyParams {
-    /// If true, nothing changes: the response shows the property as it would be, and the reservations that would get
+pub struct UpdateHotelParams {
+    /// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get
     /// other taxes
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
@@ -13619,8 +16007,8 @@ pub struct User {
     #[serde(rename = "email_verified")]
     pub email_verified: bool,
     /// Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
-    #[serde(rename = "hotels")]
-    pub hotels: Vec<String>,
+    #[serde(rename = "hotel_ids")]
+    pub hotel_ids: Vec<String>,
     /// `usr_…`
     #[serde(rename = "id")]
     pub id: String,
@@ -13660,6 +16048,54 @@ pub struct UserCreate {
     pub password: String,
 }
 
+/// An account was opened.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserCreatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::UserEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// An account was closed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserDeletedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::UserEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
+}
+
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserEventData {
+    /// An account.
+    #[serde(rename = "object")]
+    pub object: models::EventUser,
+}
+
 /// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UserPage {
@@ -13679,14 +16115,14 @@ pub struct UserPage {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UserRolesUpdate {
     /// Whether the user is an administrator
-    #[serde(rename = "administrator", skip_serializing_if = "Option::is_none")]
-    pub administrator: Option<bool>,
+    #[serde(rename = "administrator")]
+    pub administrator: bool,
     /// The account's email address
     #[serde(rename = "email")]
     pub email: String,
     /// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
-    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
-    pub hotels: Option<Vec<String>>,
+    #[serde(rename = "hotel_ids")]
+    pub hotel_ids: Vec<String>,
     /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
     #[serde(rename = "role", skip_serializing_if = "Option::is_none")]
     pub role: Option<models::StaffRole>,
@@ -13695,19 +16131,32 @@ pub struct UserRolesUpdate {
 /// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UserUpdate {
-    /// A new email address, with the current password. A link is mailed to it; the address changes when the link is
-    /// opened
-    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
-    pub email: Option<models::EmailUpdate>,
     /// The language of mails to you, a tag of BCP 47 such as `ja`
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// A new name
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// A new password, with the current one
-    #[serde(rename = "password", skip_serializing_if = "Option::is_none")]
-    pub password: Option<models::PasswordUpdate>,
+}
+
+/// An account changed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserUpdatedEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::UserEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// An attempt at a delivery.
@@ -13837,6 +16286,14 @@ pub struct WebhookEndpointCreate {
     pub url: String,
 }
 
+/// The object after the event.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct WebhookEndpointEventData {
+    /// A webhook endpoint.
+    #[serde(rename = "object")]
+    pub object: models::EventWebhookEndpoint,
+}
+
 /// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct WebhookEndpointPage {
@@ -13858,6 +16315,26 @@ crate::values::open_enum! {
         Enabled = "enabled",
         Disabled = "disabled",
     }
+}
+
+/// The owner of a webhook endpoint requested a test.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct WebhookEndpointTestEvent {
+    /// When it happened.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The object after the event.
+    #[serde(rename = "data")]
+    pub data: models::WebhookEndpointEventData,
+    /// An event may be delivered more than once, always with the same id. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Whether it is about a test, such as a booking that was made with a test bank.
+    #[serde(rename = "test")]
+    pub test: bool,
+    /// The event type.
+    #[serde(rename = "type")]
+    pub r#type: String,
 }
 
 /// Changes. Absent members are unchanged.
@@ -13897,12 +16374,13 @@ crate::values::open_enum! {
     }
 }
 
-/// A part of a guest's balance that the property gives up.
+/// A part of a guest's balance that the hotel gives up.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct WriteOffCreate {
-    /// At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+    /// In minor units, and at most the amount that the payer owes. For `rounding` it can be a part of their credit
+    /// instead.
     #[serde(rename = "amount")]
-    pub amount: models::Money,
+    pub amount: i64,
     /// The expense.
     #[serde(rename = "kind")]
     pub kind: models::WriteOffKind,

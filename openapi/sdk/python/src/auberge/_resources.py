@@ -16,7 +16,7 @@ class _Resource:
 
 
 class AuthorizedApps(_Resource):
-    """Operations on `authorized-apps`."""
+    """Operations on authorized apps."""
 
     def list(self, *, limit: int | None = None) -> Pages[models.AuthorizedAppPage, models.AuthorizedApp]:
         """List authorized apps.
@@ -40,8 +40,1034 @@ class AuthorizedApps(_Resource):
         self._transport.send(Call("DELETE", path("/v1/authorized-apps/{}", client_id)))
 
 
+class Backups(_Resource):
+    """Operations on backups."""
+
+    def list(self, *, limit: int | None = None) -> Pages[models.BackupPage, models.Backup]:
+        """List backups.
+
+        Those of all nodes that can be reached, newest first.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/backups"), query={"limit": limit})
+        return Pages(self._transport, call, models.BackupPage)
+
+    def create(self, *, idempotency_key: str | None = None) -> models.Backup:
+        """Create a backup.
+
+        One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
+        one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Backup)
+
+    def delete(self, backup_id: str) -> None:
+        """Delete a backup.
+
+        Its file is deleted from the disk of its node.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/cluster/backups/{}", backup_id)))
+
+    def get(self, backup_id: str) -> models.Backup:
+        """Get a backup.
+
+        Any node has the state of it, as long as the node that made it can be reached.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/backups/{}", backup_id)))
+        return response.model(models.Backup)
+
+    def download(self, backup_id: str) -> bytes:
+        """Download a backup.
+
+        `auberge restore` restores the file, with the cluster key.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/backups/{}/archive", backup_id)))
+        return response.content
+
+    def verify(self, backup_id: str, *, idempotency_key: str | None = None) -> models.Backup:
+        """Verify a backup.
+
+        Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
+        `verifying`.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Backup)
+
+
+class Blocks(_Resource):
+    """Operations on blocks."""
+
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.BlockPage, models.Block]:
+        """List the blocks of a hotel.
+
+        By their last check-out, also those that are released or cancelled.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: Only those whose last night is this one or a later one
+        - `to`: Only those whose first night is this one or an earlier one
+        - `updated_since`: Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/blocks", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
+        return Pages(self._transport, call, models.BlockPage)
+
+    def create(self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None) -> models.Block:
+        """Create a block.
+
+        A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
+        few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/blocks", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
+        return response.model(models.Block)
+
+    def get(self, hotel_id: str, block_id: str) -> models.Block:
+        """Get a block.
+
+        With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id)))
+        return response.model(models.Block)
+
+    def update(
+        self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None
+    ) -> models.Block:
+        """Change a block.
+
+        Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It cannot have fewer rooms than are picked up:
+        409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Block)
+
+    def get_exposure(self, hotel_id: str, block_id: str) -> models.BlockExposure:
+        """Get the exposure of a block's organiser.
+
+        The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0 without an organiser.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}/exposure", hotel_id, block_id)))
+        return response.model(models.BlockExposure)
+
+    def release(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
+        """Release a block.
+
+        Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/release", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Block)
+
+    def replace_link(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
+        """Replace the link of a block.
+
+        Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/replace-link", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Block)
+
+    def list_reservations(
+        self, hotel_id: str, block_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List the reservations of a block.
+
+        The oldest first, also cancelled ones, but without holds that have ended.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/blocks/{}/reservations", hotel_id, block_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+    def import_rooming_list(
+        self,
+        hotel_id: str,
+        block_id: str,
+        body: models.RoomingList,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.RoomingListResult:
+        """Book a rooming list.
+
+        Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
+        `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
+        the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response is the result that the list would have
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/rooming-list", hotel_id, block_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.RoomingListResult)
+
+
+class Books(_Resource):
+    """Operations on books."""
+
+    def list_adjustments(
+        self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None
+    ) -> Pages[models.AdjustmentPage, models.Adjustment]:
+        """List the adjustments by staff.
+
+        Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `by`: Only those of this user or client
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/adjustments", hotel_id),
+            query={"from": from_, "to": to, "by": by, "limit": limit},
+        )
+        return Pages(self._transport, call, models.AdjustmentPage)
+
+    def get_adjustments_csv(self, hotel_id: str, *, from_: date, to: date, by: str | None = None) -> str:
+        """Get the adjustments by staff as a table.
+
+        One CSV file with all items of `listAdjustments`.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `by`: Only those of this user or client
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by})
+        )
+        return response.text
+
+    def get(self, hotel_id: str, *, from_: date | None = None, to: date | None = None) -> models.Books:
+        """Get the state of the books.
+
+        The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first of the closed days; by default 30 days before `to`
+        - `to`: The last of the closed days; by default the last that is closed
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/books", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.Books)
+
+    def get_archive(self, hotel_id: str, *, from_: date, to: date, without_pdfs: bool | None = None) -> bytes:
+        """Get the books of a period as an archive.
+
+        A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
+        cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
+        `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
+        while it is written; after a failure, the connection ends early. It needs a recent sign-in, and is in the security log.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `without_pdfs`: Leaves out the PDFs of invoices, which take most of the time
+        """
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/books.zip", hotel_id),
+                query={"from": from_, "to": to, "without_pdfs": without_pdfs},
+            )
+        )
+        return response.content
+
+    def list_journal_entries(
+        self, hotel_id: str, *, from_: date, to: date, preview: bool | None = None, limit: int | None = None
+    ) -> Pages[models.JournalEntryPage, models.JournalEntry]:
+        """List the entries of the journal.
+
+        Those of the closed days of a period, by date. They never change.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        - `preview`: Also the entries that the open day has so far
+        - `limit`: The maximum number of items of the page; 1,000 by default
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/journal", hotel_id),
+            query={"from": from_, "to": to, "preview": preview, "limit": limit},
+        )
+        return Pages(self._transport, call, models.JournalEntryPage)
+
+    def get_journal_beancount(self, hotel_id: str, *, from_: date, to: date) -> str:
+        """Get the journal for beancount.
+
+        One file with the entries of the closed days of a period.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.beancount", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.text
+
+    def get_journal_csv(self, hotel_id: str, *, from_: date, to: date) -> str:
+        """Get the journal as CSV.
+
+        One file with the entries of the closed days of a period.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.csv", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.text
+
+    def get_journal_datev(self, hotel_id: str, *, from_: date, to: date) -> str:
+        """Get the journal as a DATEV batch.
+
+        One file in Windows-1252 with the entries of the closed days of a period. A batch has one fiscal year and 99,999 rows at most.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `from_`: The first day
+        - `to`: The last day, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.datev.csv", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.text
+
+    def list_ledger_balances(
+        self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None
+    ) -> Pages[models.LedgerBalancePage, models.LedgerBalance]:
+        """List the balances of a ledger.
+
+        A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `date`: The day at whose end the balances are taken; by default the open day so far
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/ledgers/{}", hotel_id, ledger), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.LedgerBalancePage)
+
+    def get_trial_balance(self, hotel_id: str, *, date: date | None = None) -> models.TrialBalance:
+        """Get the trial balance.
+
+        Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
+        are the prepayments by their rate of VAT.
+
+        Scope: `books:read` or `hotel:manage`.
+
+        - `date`: The day at whose end the balances are taken; by default the open day so far
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/trial-balance", hotel_id), query={"date": date})
+        )
+        return response.model(models.TrialBalance)
+
+
+class CalendarFeeds(_Resource):
+    """Operations on calendar feeds."""
+
+    def list_closures(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> Pages[models.ClosurePage, models.Closure]:
+        """List the closures of rooms.
+
+        The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
+        neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+
+        Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/closures", hotel_id), query={"from": from_, "to": to, "limit": limit})
+        return Pages(self._transport, call, models.ClosurePage)
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.CalendarFeedPage, models.CalendarFeed]:
+        """List the portals' calendar feeds.
+
+        For managers.
+
+        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/feeds", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.CalendarFeedPage)
+
+    def add(
+        self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None
+    ) -> models.CalendarFeed:
+        """Read a portal's calendar feed.
+
+        It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
+        return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+
+        Scope: `feeds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/feeds", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.CalendarFeed)
+
+    def delete(self, hotel_id: str, feed_id: str) -> None:
+        """Stop reading a calendar feed.
+
+        Its closures end. The reservations that were made of them stay.
+
+        Scope: `feeds:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/feeds/{}", hotel_id, feed_id)))
+
+    def get(self, hotel_id: str, feed_id: str) -> models.CalendarFeed:
+        """Get a portal's calendar feed.
+
+        With the result of its last fetch.
+
+        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/feeds/{}", hotel_id, feed_id)))
+        return response.model(models.CalendarFeed)
+
+    def dismiss_tasks(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
+        """Dismiss the tasks of a calendar feed.
+
+        They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
+        their cause. No closure changes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/dismiss", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def refresh(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
+        """Fetch a calendar feed now.
+
+        The result is in the list of feeds within some seconds.
+
+        Scope: `feeds:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/refresh", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def create_closure_reservation(
+        self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Make a reservation of a closure.
+
+        It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
+        neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/reservations", hotel_id, feed_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+
+class Calendars(_Resource):
+    """Operations on calendars."""
+
+    def get_ari(self, hotel_id: str, *, from_: date, to: date) -> models.Ari:
+        """Get availability, rates and restrictions for a channel.
+
+        One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
+        A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
+        again after midnight at the hotel, when advance-purchase windows move.
+
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/ari", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.Ari)
+
+    def get_for_hotel(
+        self, hotel_id: str, *, from_: date, to: date
+    ) -> Pages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
+        """Get the calendar of all room types.
+
+        Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of `getCalendar`.
+
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        call = Call("GET", path("/v1/hotels/{}/calendar", hotel_id), query={"from": from_, "to": to})
+        return Pages(self._transport, call, models.RoomTypeCalendarPage)
+
+    def set_for_hotel(
+        self,
+        hotel_id: str,
+        body: models.HotelCalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
+        """Set rates, inventory or restrictions of many nights and room types.
+
+        All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
+        prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
+
+        Scope: `rates:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response is the result that the update would have
+        """
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/calendar", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
+        return response.model(models.CalendarUpdateResult)
+
+    def list_changes(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.CalendarChangePage, models.CalendarChange]:
+        """List the latest changes of the calendars.
+
+        The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
+
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/calendar-changes", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.CalendarChangePage)
+
+    def undo_change(self, hotel_id: str, change_number: int) -> None:
+        """Undo a change of a calendar.
+
+        Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
+        one first. Repeating it changes nothing.
+
+        Scope: `rates:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/calendar-changes/{}", hotel_id, change_number)))
+
+    def get_for_room_type(
+        self, hotel_id: str, room_type_id: str, *, from_: date, to: date
+    ) -> Pages[models.CalendarNightPage, models.CalendarNight]:
+        """Get the calendar of a room type.
+
+        One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights. For `If-Match`, the
+        `ETag` holds until any of the hotel's prices, inventory or restrictions are set: a booking does not end it.
+
+        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), query={"from": from_, "to": to}
+        )
+        return Pages(self._transport, call, models.CalendarNightPage)
+
+    def set_for_room_type(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.CalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
+        """Set rates, inventory or restrictions for a range of nights.
+
+        Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
+        `If-Match` takes the `ETag` of `getCalendar`.
+
+        Scope: `rates:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response is the result that the update would have
+        """
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
+        return response.model(models.CalendarUpdateResult)
+
+
+class CashBook(_Resource):
+    """Operations on cash book."""
+
+    def get_day(self, hotel_id: str, *, date: date | None = None) -> models.CashDay:
+        """Get a day of the cash book.
+
+        The cash in the drawer, the takings by method, and the cash that each person has handled.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+
+        - `date`: The business date; by default the present one
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book", hotel_id), query={"date": date}))
+        return response.model(models.CashDay)
+
+    def list_entries(
+        self, hotel_id: str, *, date: date | None = None, limit: int | None = None
+    ) -> Pages[models.CashEntryPage, models.CashEntry]:
+        """List the entries of the cash book.
+
+        Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+
+        - `date`: The business date; by default the present one
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/cash-book/entries", hotel_id), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.CashEntryPage)
+
+    def create_entry(
+        self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
+        """Add an entry to the cash book.
+
+        It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
+        balance is the cash that was counted. 422 if more would leave the drawer than it has.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CashEntry)
+
+    def get_entry(self, hotel_id: str, entry_number: int) -> models.CashEntry:
+        """Get an entry of the cash book.
+
+        With the number of its reversal, if it has one.
+
+        Scope: `billing:write` or `books:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book/entries/{}", hotel_id, entry_number)))
+        return response.model(models.CashEntry)
+
+    def reverse_entry(
+        self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
+        """Reverse an entry of the cash book.
+
+        For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
+        nothing. A payment or a refund is corrected on its reservation or company.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries/{}/reverse", hotel_id, entry_number),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CashEntry)
+
+
+class ChannelConnections(_Resource):
+    """Operations on channel connections."""
+
+    def delete(self, hotel_id: str, *, if_match: str | None = None) -> None:
+        """Disconnect the channel manager.
+
+        Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/channel-connection", hotel_id), if_match=if_match))
+
+    def get(self, hotel_id: str) -> models.ChannelConnection:
+        """Get the connection to a channel manager.
+
+        With the channel manager's listings, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/channel-connection", hotel_id)))
+        return response.model(models.ChannelConnection)
+
+    def update(
+        self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
+        """Map rooms and rates, or switch the connection.
+
+        While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
+        bookings become reservations. A room that leaves the mapping is closed there.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
+        return response.model(models.ChannelConnection)
+
+    def set(
+        self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
+        """Connect a channel manager.
+
+        Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few seconds, the
+        `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
+        The connection has not been tried against the live service of Beds24.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
+        return response.model(models.ChannelConnection)
+
+    def close(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
+        """Close the rooms and switch off.
+
+        Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
+        that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/close", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelConnection)
+
+    def compare(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
+        """Compare with the channel manager now.
+
+        Has its listings read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+        The result is in the connection once `comparing` is false.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/compare", hotel_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def preview(self, hotel_id: str, *, from_: date | None = None) -> models.ChannelPreview:
+        """Preview what the channel manager gets.
+
+        14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
+        404 until a listing of the channel manager has been read.
+
+        Scope: `connections:write` or `hotel:manage`.
+
+        - `from_`: The first night; today by default. The preview stays within the nights that are sent.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-connection/preview", hotel_id), query={"from": from_})
+        )
+        return response.model(models.ChannelPreview)
+
+    def replace_webhook_key(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
+        """Replace the key of the channel manager's webhook.
+
+        The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
+
+        Scope: `connections:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/replace-webhook-key", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelConnection)
+
+
+class ChannelMessages(_Resource):
+    """Operations on channel messages."""
+
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.ChannelMessagePage, models.ChannelMessage]:
+        """List the messages from portals.
+
+        The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
+        two after the departure.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `status`: Only those with this status
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/channel-messages", hotel_id), query={"status": status, "limit": limit})
+        return Pages(self._transport, call, models.ChannelMessagePage)
+
+    def accept(
+        self,
+        hotel_id: str,
+        message_id: str,
+        body: models.ChannelAmounts | None = None,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.ChannelMessage:
+        """Accept a message with doubts.
+
+        Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need `refunds:write`. One
+        that is absent stays as it was read. The response is that of `resolveChannelMessage`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/accept", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelMessage)
+
+    def map_room(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRoom, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
+        """Map the room of a message.
+
+        Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/map-room", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelMessage)
+
+    def resolve(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
+        """Resolve a message from a portal.
+
+        Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again. 404 if a later
+        revision has replaced the message, and 409 if it has no such problem.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/resolve", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelMessage)
+
+    def set_rate(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRate, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
+        """Set the rate of exchange of a message.
+
+        Answers the problem `currency`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/set-rate", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ChannelMessage)
+
+
+class ChannelReservations(_Resource):
+    """Operations on channel reservations."""
+
+    def get(self, hotel_id: str, channel: str, external_id: str) -> models.ChannelDelivery:
+        """Get a portal's reservation.
+
+        With `channel:write`, one that you have delivered; with `reservations:read`, any of the hotel's. The further parts of a long
+        or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
+
+        Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
+        )
+        return response.model(models.ChannelDelivery)
+
+    def put(
+        self,
+        hotel_id: str,
+        channel: str,
+        external_id: str,
+        body: models.ChannelReservation,
+        *,
+        if_match: str | None = None,
+    ) -> models.ChannelDelivery:
+        """Deliver a portal's reservation.
+
+        Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
+        differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
+        no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
+        cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
+
+        202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
+        another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
+
+        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
+        and `If-Match` takes its `ETag`.
+
+        A reservation that another client or the hotel's connection has delivered gets 403, unless the token also has `desk:write`.
+
+        Scope: `channel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.ChannelDelivery)
+
+
 class Cities(_Resource):
-    """Operations on `cities`."""
+    """Operations on cities."""
 
     def list(self, *, q: str | None = None, limit: int | None = None) -> Pages[models.CityMatchPage, models.CityMatch]:
         """List cities.
@@ -59,7 +1085,7 @@ class Cities(_Resource):
 
 
 class Clients(_Resource):
-    """Operations on `clients`."""
+    """Operations on clients."""
 
     def list(
         self, *, updated_since: datetime | None = None, limit: int | None = None
@@ -139,9 +1165,46 @@ class Clients(_Resource):
         )
         return response.model(models.OAuthClientCredentials)
 
+    def list_for_hotel(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.OAuthClientPage, models.OAuthClient]:
+        """List the clients of a hotel.
+
+        The oldest first, without those that are revoked. A client that an operator has created is listed if it works for this hotel alone,
+        with scopes that a manager can give.
+
+        Scope: `staff:read` or `staff:write`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/clients", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.OAuthClientPage)
+
+    def create_for_hotel(self, hotel_id: str, body: models.HotelClientCreate) -> models.OAuthClientCredentials:
+        """Create a client for a hotel.
+
+        It gets tokens with `client_credentials`, and has its scopes at this hotel only. Your token must have each of them. The response
+        contains the secret, which cannot be read again. A hotel has at most 50 clients.
+
+        The reply is a secret, so `Idempotency-Key` is refused.
+
+        Scope: `staff:write`.
+        """
+        response = self._transport.send(Call("POST", path("/v1/hotels/{}/clients", hotel_id), body=body))
+        return response.model(models.OAuthClientCredentials)
+
+    def revoke_for_hotel(self, hotel_id: str, client_id: str) -> None:
+        """Revoke a client of a hotel.
+
+        This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are deleted.
+
+        Scope: `staff:write`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/clients/{}", hotel_id, client_id)))
+
 
 class Cluster(_Resource):
-    """Operations on `cluster`."""
+    """Operations on cluster."""
 
     def get(self) -> models.Cluster:
         """Get the cluster.
@@ -168,73 +1231,6 @@ class Cluster(_Resource):
         """
         call = Call("GET", path("/v1/cluster/audit"), query={"updated_since": updated_since, "limit": limit})
         return Pages(self._transport, call, models.AuditRecordPage)
-
-    def list_backups(self, *, limit: int | None = None) -> Pages[models.BackupPage, models.Backup]:
-        """List backups.
-
-        Those of all nodes that can be reached, newest first.
-
-        Scope: `cluster:read` or `cluster:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/cluster/backups"), query={"limit": limit})
-        return Pages(self._transport, call, models.BackupPage)
-
-    def create_backup(self, *, idempotency_key: str | None = None) -> models.Backup:
-        """Create a backup.
-
-        One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
-        one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.Backup)
-
-    def delete_backup(self, backup_id: str) -> None:
-        """Delete a backup.
-
-        Its file is deleted from the disk of its node.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/cluster/backups/{}", backup_id)))
-
-    def get_backup(self, backup_id: str) -> models.Backup:
-        """Get a backup.
-
-        Any node has the state of it, as long as the node that made it can be reached.
-
-        Scope: `cluster:read` or `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/backups/{}", backup_id)))
-        return response.model(models.Backup)
-
-    def download_backup(self, backup_id: str) -> bytes:
-        """Download a backup.
-
-        `auberge restore` restores the file, with the cluster key.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/backups/{}/archive", backup_id)))
-        return response.content
-
-    def verify_backup(self, backup_id: str, *, idempotency_key: str | None = None) -> models.Backup:
-        """Verify a backup.
-
-        Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
-        `verifying`.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.Backup)
 
     def set_balancing(
         self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None
@@ -289,100 +1285,6 @@ class Cluster(_Resource):
         )
         return response.model(models.ClusterSettingsChange)
 
-    def list_groups(self, *, limit: int | None = None) -> Pages[models.ClusterGroupPage, models.ClusterGroup]:
-        """List groups.
-
-        All groups with their replicas, sorted by name.
-
-        Scope: `cluster:read` or `cluster:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/cluster/groups"), query={"limit": limit})
-        return Pages(self._transport, call, models.ClusterGroupPage)
-
-    def get_group(self, service: str, shard: int) -> models.ClusterGroup:
-        """Get a group.
-
-        Its leader, its replicas, and any problems.
-
-        Scope: `cluster:read` or `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/groups/{}/{}", service, shard)))
-        return response.model(models.ClusterGroup)
-
-    def skip_entry(self, service: str, shard: int, index: int, *, idempotency_key: str | None = None) -> None:
-        """Skip a log entry.
-
-        For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
-        command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
-        replica has stopped at this entry; 409 if another replica has applied it.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def release_parked(
-        self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None
-    ) -> None:
-        """Release a parked row.
-
-        Retries a parked row of a group's outbox, or drops it permanently.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def recover_group(
-        self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None
-    ) -> models.ClusterGroup:
-        """Recover a group from one replica.
-
-        For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
-        from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
-        forced, while another replica that can be reached has more entries.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/groups/{}/{}/recover", service, shard),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ClusterGroup)
-
-    def unpin_group(self, service: str, shard: int, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
-        """Unpin a group.
-
-        Automatic balancing does not undo an operator's move until its group is unpinned.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/groups/{}/{}/unpin", service, shard),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ClusterBalancing)
-
     def get_history(self, *, since: datetime | None = None, step_seconds: int | None = None) -> models.ClusterHistory:
         """Get the last hours of the nodes.
 
@@ -398,173 +1300,6 @@ class Cluster(_Resource):
             Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds})
         )
         return response.model(models.ClusterHistory)
-
-    def list_moves(
-        self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
-    ) -> Pages[models.ReplicaMovePage, models.ReplicaMove]:
-        """List moves.
-
-        Newest first; old moves that have ended are dropped. A single node has none.
-
-        Scope: `cluster:read` or `cluster:manage`.
-
-        - `active`: Only moves that have not ended
-        - `updated_since`: Only if their phase changed at or after this instant.
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit}
-        )
-        return Pages(self._transport, call, models.ReplicaMovePage)
-
-    def create_move(self, body: models.ReplicaMoveCreate, *, idempotency_key: str | None = None) -> models.ReplicaMove:
-        """Move a replica, or leadership.
-
-        Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
-        returns the same move.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.ReplicaMove)
-
-    def get_move(self, move_id: str) -> models.ReplicaMove:
-        """Get a move.
-
-        Read it again until `phase` is `done`, `failed` or `cancelled`.
-
-        Scope: `cluster:read` or `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/moves/{}", move_id)))
-        return response.model(models.ReplicaMove)
-
-    def cancel_move(self, move_id: str, *, idempotency_key: str | None = None) -> models.ReplicaMove:
-        """Cancel a move.
-
-        Possible until the move is switching. Added replicas are removed again.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.ReplicaMove)
-
-    def list_nodes(self, *, limit: int | None = None) -> Pages[models.ClusterNodePage, models.ClusterNode]:
-        """List nodes.
-
-        Sorted by name, without decommissioned nodes.
-
-        Scope: `cluster:read` or `cluster:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/cluster/nodes"), query={"limit": limit})
-        return Pages(self._transport, call, models.ClusterNodePage)
-
-    def get_node(self, node: str) -> models.ClusterNode:
-        """Get a node.
-
-        Also one that was decommissioned.
-
-        Scope: `cluster:read` or `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/nodes/{}", node)))
-        return response.model(models.ClusterNode)
-
-    def decommission_node(
-        self,
-        node: str,
-        body: models.NodeDrain | None = None,
-        *,
-        dry_run: bool | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.NodeDrainResult:
-        """Remove a node permanently.
-
-        Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
-        the replicas and groups would be left without a spare one; a dry run lists these groups.
-
-        Scope: `cluster:manage`.
-
-        - `dry_run`: Only return the plan
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/nodes/{}/decommission", node),
-                body=body,
-                query={"dry_run": dry_run},
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.NodeDrainResult)
-
-    def drain_node(
-        self,
-        node: str,
-        body: models.NodeDrain | None = None,
-        *,
-        dry_run: bool | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.NodeDrainResult:
-        """Drain a node.
-
-        Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
-        that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
-        lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
-
-        Scope: `cluster:manage`.
-
-        - `dry_run`: Only return the plan
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/nodes/{}/drain", node),
-                body=body,
-                query={"dry_run": dry_run},
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.NodeDrainResult)
-
-    def kill_node(self, node: str, *, idempotency_key: str | None = None) -> None:
-        """Kill a node to try out a failure.
-
-        Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
-        respond.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(
-            Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key())
-        )
-
-    def start_node(self, node: str, *, idempotency_key: str | None = None) -> None:
-        """Start a node that was killed.
-
-        Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(
-            Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key())
-        )
-
-    def uncordon_node(self, node: str, *, idempotency_key: str | None = None) -> models.ClusterNode:
-        """Let a node take replicas again.
-
-        Ends a drain.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.ClusterNode)
 
     def list_outbox(
         self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None
@@ -626,53 +1361,6 @@ class Cluster(_Resource):
         response = self._transport.send(Call("POST", path("/v1/cluster/token"), body=body))
         return response.model(models.ClusterToken)
 
-    def get_upgrade(self) -> models.ClusterUpgrade:
-        """Get the state of upgrades.
-
-        The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
-
-        Scope: `cluster:read` or `cluster:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/cluster/upgrade")))
-        return response.model(models.ClusterUpgrade)
-
-    def begin_upgrade(
-        self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None
-    ) -> models.ClusterUpgradePlan:
-        """Begin an upgrade.
-
-        Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
-        new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
-        through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
-
-        Scope: `cluster:manage`.
-
-        - `dry_run`: Only check, and return the plan
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/cluster/upgrade"),
-                body=body,
-                query={"dry_run": dry_run},
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ClusterUpgradePlan)
-
-    def cancel_upgrade(self, *, idempotency_key: str | None = None) -> models.ClusterUpgrade:
-        """Call an upgrade off.
-
-        Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
-        group has activated them. A token from `/v1/cluster/token` is accepted.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.ClusterUpgrade)
-
     def vacuum(self, *, idempotency_key: str | None = None) -> models.ClusterVacuum:
         """Remove erased data from the disks.
 
@@ -687,8 +1375,345 @@ class Cluster(_Resource):
         return response.model(models.ClusterVacuum)
 
 
+class Companies(_Resource):
+    """Operations on companies."""
+
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.CompanyPage, models.Company]:
+        """List the companies.
+
+        By name, including those that are not active.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `updated_since`: Only if changed at or after this instant
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET", path("/v1/hotels/{}/companies", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
+        return Pages(self._transport, call, models.CompanyPage)
+
+    def create(
+        self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None
+    ) -> models.Company:
+        """Add a company.
+
+        By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Company)
+
+    def get(self, hotel_id: str, company_id: str) -> models.Company:
+        """Get a company.
+
+        Its details and its terms. Its account is a resource of its own.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}", hotel_id, company_id)))
+        return response.model(models.Company)
+
+    def update(
+        self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None
+    ) -> models.Company:
+        """Change a company.
+
+        Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
+        `active` to false.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Company)
+
+    def get_account(self, hotel_id: str, company_id: str) -> models.CompanyAccount:
+        """Get the account of a company.
+
+        Its open items by age, and the reservations with charges that are on no invoice.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/account", hotel_id, company_id)))
+        return response.model(models.CompanyAccount)
+
+    def get_commission(self, hotel_id: str, company_id: str, *, from_: date, to: date) -> models.CompanyCommission:
+        """Get the commission of a company.
+
+        It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
+        account. 422 for more than 5,000 reservations.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date
+        - `to`: The last date, included; at most 731 days later
+        """
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/commission", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
+        return response.model(models.CompanyCommission)
+
+    def get_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
+        """Get an entry of an account.
+
+        An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number))
+        )
+        return response.model(models.CompanyEntry)
+
+    def allocate_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyPaymentAllocate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
+        """Settle invoices with the credit of a payment.
+
+        Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def reverse_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyEntryReverse,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
+        """Reverse a payment or a write-off of a company.
+
+        For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
+        again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def create_invoice(
+        self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None
+    ) -> models.Invoice:
+        """Invoice a company.
+
+        One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due after the company's
+        `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+        if it is `incomplete`, ask again.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/invoices", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invoice)
+
+    def create_payment(
+        self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Record a payment of a company.
+
+        It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
+        the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/payments", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def create_refund(
+        self, hotel_id: str, company_id: str, body: models.CompanyRefundCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Record a refund to a company.
+
+        The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
+        people need a recent sign-in.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/refunds", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def create_settlement(
+        self,
+        hotel_id: str,
+        company_id: str,
+        body: models.CompanySettlementCreate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
+        """Settle reservations with a portal or an agent.
+
+        Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
+        the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
+        `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/settlements", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def get_statement(self, hotel_id: str, company_id: str, *, from_: date, to: date) -> models.CompanyStatement:
+        """Get the statement of a company.
+
+        The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date
+        - `to`: The last date, included; at most 731 days later
+        """
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/statement", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
+        return response.model(models.CompanyStatement)
+
+    def create_write_off(
+        self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Write off an open item of a company.
+
+        A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
+        by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
+        sign-in.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/write-offs", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    def remove_for_reservation(self, reservation_id: str, *, if_match: str | None = None) -> None:
+        """Remove the company of a reservation.
+
+        The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+        invoice for the reservation: cancel that first, or set `pays` to `nothing`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match))
+
+    def set_for_reservation(
+        self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Set the company of a reservation.
+
+        For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
+        as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+        replace a company that has a valid invoice for the reservation.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def remove_reservation_portal(self, reservation_id: str, *, if_match: str | None = None) -> None:
+        """Remove the portal of a reservation.
+
+        Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
+        was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match))
+
+    def set_reservation_portal(
+        self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Set the portal of a reservation.
+
+        Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
+        and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
+        reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+
 class Destinations(_Resource):
-    """Operations on `destinations`."""
+    """Operations on destinations."""
 
     def list(
         self, *, q: str | None = None, limit: int | None = None
@@ -707,7 +1732,7 @@ class Destinations(_Resource):
 
 
 class Documents(_Resource):
-    """Operations on `documents`."""
+    """Operations on documents."""
 
     def create(self, body: models.DocumentCreate, *, idempotency_key: str | None = None) -> bytes:
         """Render a document.
@@ -724,8 +1749,90 @@ class Documents(_Resource):
         return response.content
 
 
+class DoorAccess(_Resource):
+    """Operations on door access."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.EventStayPage, models.EventStay]:
+        """List the stays that have doors.
+
+        All stays that are in house, and the expected ones whose room staff has chosen, as their events have them: with rooms and
+        times, and without guests and amounts. A [door lock](/docs/guides/door-locks) reads it at its start, and after `feed.gap`.
+
+        Scope: `stays:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/door-access", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.EventStayPage)
+
+
+class Enquiries(_Resource):
+    """Operations on enquiries."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.EnquiryPage, models.Enquiry]:
+        """List the enquiries.
+
+        For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/hotels/{hotel_id}/reservations`, its
+        `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the network with the most loses its oldest.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/enquiries", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.EnquiryPage)
+
+    def create(
+        self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None
+    ) -> models.Enquiry:
+        """Send an enquiry.
+
+        Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
+        rooms, and the guest gets no mail until staff makes an offer. Only staff can read it afterwards. 409 `too-many-enquiries` while
+        the hotel has 10 from the IP address, 20 from the partner, 5 of those with this mailbox, or 20 from the network and no
+        address there has two more than this one.
+
+        Scope: `reservations:write`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Enquiry)
+
+    def dismiss(self, hotel_id: str, body: models.EnquiryDismiss, *, idempotency_key: str | None = None) -> None:
+        """Dismiss enquiries.
+
+        For staff. Deletes them, and sends their guests no mail.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries/dismiss", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def get(self, hotel_id: str, enquiry_id: str) -> models.Enquiry:
+        """Get an enquiry.
+
+        For staff. 404 once it is answered, dismissed or expired.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/enquiries/{}", hotel_id, enquiry_id)))
+        return response.model(models.Enquiry)
+
+
 class Events(_Resource):
-    """Operations on `events`."""
+    """Operations on events."""
 
     def list(
         self,
@@ -746,7 +1853,7 @@ class Events(_Resource):
         after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
         and `Last-Event-ID`, and you miss nothing.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `types`: Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         - `hotel_id`: Only events of this hotel
@@ -759,8 +1866,184 @@ class Events(_Resource):
         return Pages(self._transport, call, models.EventPage)
 
 
+class Exports(_Resource):
+    """Operations on exports."""
+
+    def get_hotel(self, hotel_id: str) -> str:
+        """Export a hotel.
+
+        One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
+
+        Scope: `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/export/hotel.jsonl", hotel_id)))
+        return response.text
+
+    def list_invoices(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.InvoiceRecordPage, models.InvoiceRecord]:
+        """Export invoices.
+
+        With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+        sign-in, and is in the security log.
+
+        Scope: `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/export/invoices", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.InvoiceRecordPage)
+
+    def import_invoice_records(
+        self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None
+    ) -> None:
+        """Import the invoices of an export.
+
+        For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it changes nothing.
+        The body can have 16 MiB.
+
+        Scope: `imports:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/invoices", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def list_records(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.OriginalRecordPage, models.OriginalRecord]:
+        """Export records.
+
+        The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
+        order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
+        sign-in, and is in the security log.
+
+        Scope: `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/export/records", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.OriginalRecordPage)
+
+    def import_records(
+        self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None
+    ) -> models.OriginalRecordsResult:
+        """Import the records of an export.
+
+        For managers of the same hotel on another server, after its rooms. The entries of accounts come after the invoices. Records
+        keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+
+        A hotel that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+        Records from a release with another archive version are refused: upgrade the older server first.
+
+        Scope: `imports:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/records", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.OriginalRecordsResult)
+
+    def list_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationRecordPage, models.ReservationRecord]:
+        """Export reservations.
+
+        All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+        is in the security log.
+
+        Scope: `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/export/reservations", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationRecordPage)
+
+
+class Extras(_Resource):
+    """Operations on extras."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ExtraPage, models.Extra]:
+        """List the extras.
+
+        In the order in which guests see them.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/extras", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ExtraPage)
+
+    def create(
+        self,
+        hotel_id: str,
+        body: models.ExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Extra:
+        """Add an extra.
+
+        Its name must be new. A hotel has at most 20.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/extras", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Extra)
+
+    def delete(self, hotel_id: str, extra_id: str, *, if_match: str | None = None) -> None:
+        """Remove an extra.
+
+        Reservations that have it keep it.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), if_match=if_match))
+
+    def get(self, hotel_id: str, extra_id: str) -> models.Extra:
+        """Get an extra.
+
+        The `ETag` is the version of the hotel.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id)))
+        return response.model(models.Extra)
+
+    def update(
+        self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, if_match: str | None = None
+    ) -> models.Extra:
+        """Change an extra.
+
+        It keeps its id under another name. Reservations keep the price that they have booked.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Extra)
+
+
 class Findings(_Resource):
-    """Operations on `findings`."""
+    """Operations on findings."""
 
     def list(
         self,
@@ -832,88 +2115,1572 @@ class Findings(_Resource):
         return response.model(models.Finding)
 
 
-class Hotels(_Resource):
-    """Operations on `hotels`."""
+class Folios(_Resource):
+    """Operations on folios."""
 
-    def list(
+    def list_lines(
         self,
+        hotel_id: str,
         *,
-        city: str | None = None,
-        near: str | None = None,
-        radius_km: float | None = None,
-        check_in: date | None = None,
-        check_out: date | None = None,
-        guests: int | None = None,
-        adults: int | None = None,
-        children: str | None = None,
-        rooms: int | None = None,
-        min_price: int | None = None,
-        max_price: int | None = None,
-        stars: str | None = None,
-        amenities: str | None = None,
-        free_cancellation: bool | None = None,
-        count: bool | None = None,
-        sort: Literal["recommended", "price", "rating", "distance"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
         limit: int | None = None,
-    ) -> Pages[models.HotelList, models.HotelItem]:
-        """List hotels of a place.
+    ) -> Pages[models.FolioLinePage, models.FolioLine]:
+        """List the folio lines of a hotel.
 
-        With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
-        mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
-        night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
+        Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
+        changed. `reservation_id` and `line_number` identify a line. Only its `invoice_id` ever changes.
 
-        - `city`: The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
-        - `near`: A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
-        - `radius_km`: The radius around `near`, in kilometres. The default is 25.
-        - `check_in`: The check-in date. Requires `check_out`.
-        - `check_out`: The check-out date, at most 60 nights after `check_in`.
-        - `guests`: The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if there are more rooms.
-        - `adults`: In place of `guests`: the number of adults, to which the `children` are added.
-        - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
-        - `rooms`: The number of rooms, all of one room type.
-        - `min_price`: The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest price of a night.
-        - `max_price`: The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest price of a night.
-        - `stars`: The accepted numbers of stars, separated by commas, such as `4,5`.
-        - `amenities`: The required amenities, separated by commas, such as `wifi,pool`.
-        - `free_cancellation`: Whether only offers are considered whose cancellation is free until a later time than now. Without dates, hotels with such a rate plan are returned.
-        - `count`: Whether the response has `count`, the number of hotels on all pages.
-        - `sort`: The sort order. The default is `recommended`.
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: Only with this `date` or a later one
+        - `to`: Only with this `date` or an earlier one
+        - `updated_since`: Only if posted at or after this instant, or if its invoice has changed since
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
             "GET",
-            path("/v1/hotels"),
-            query={
-                "city": city,
-                "near": near,
-                "radius_km": radius_km,
-                "check_in": check_in,
-                "check_out": check_out,
-                "guests": guests,
-                "adults": adults,
-                "children": children,
-                "rooms": rooms,
-                "min_price": min_price,
-                "max_price": max_price,
-                "stars": stars,
-                "amenities": amenities,
-                "free_cancellation": free_cancellation,
-                "count": count,
-                "sort": sort,
-                "limit": limit,
-            },
+            path("/v1/hotels/{}/folio-lines", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
         )
-        return Pages(self._transport, call, models.HotelList)
+        return Pages(self._transport, call, models.FolioLinePage)
+
+    def agree_price(
+        self,
+        reservation_id: str,
+        body: models.PriceAgreement,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Agree a price.
+
+        Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
+        difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid, which needs `refunds:write`, and a
+        higher one is due at the hotel. 422 if it is the present price.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the difference
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/agree-price", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def get_bill(self, reservation_id: str, *, payer: str | None = None) -> bytes:
+        """Get the bill as PDF.
+
+        One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is marked as no tax
+        document, takes no invoice number, and is also available while invoices are turned off. A hold has none.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `payer`: `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer})
+        )
+        return response.content
+
+    def correct_external_amount(
+        self,
+        reservation_id: str,
+        body: models.ExternalAmountCorrect,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Correct an amount of a portal or a former system.
+
+        Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
+        or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
+        refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
+        Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/correct-external-amount", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
+
+    def explain_refund(
+        self,
+        reservation_id: str,
+        body: models.RefundExplain,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Explain a refund.
+
+        A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
+        makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/explain-refund", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def get(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
+        """Get the folio of a reservation.
+
+        Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
+        guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `key`: The key of the secret link in the guest's mail, for callers without an access token
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key})
+        )
+        return response.model(models.Folio)
+
+    def create_discount(
+        self,
+        reservation_id: str,
+        body: models.FolioDiscountCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Give a discount.
+
+        It lowers its lines and their taxes in proportion, follows them to another payer, and lapses with them. If they were paid, the
+        balance becomes negative until staff refunds it. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/discounts", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+    def create_extra(
+        self,
+        reservation_id: str,
+        body: models.FolioExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Post an extra or an article to a folio.
+
+        As `createFolioLine`, with the name, the price and the tax from the hotel's price list.
+
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/extras", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+    def create_line(
+        self,
+        reservation_id: str,
+        body: models.FolioLineCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Post a charge to a folio.
+
+        It becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With `folio:write` alone, only
+        guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or `checked_out`. Any other gets 409
+        `wrong-status`. A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag` have
+        the version of the reservation.
+
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+    def get_line(self, reservation_id: str, line_number: int) -> models.FolioLine:
+        """Get a line of a folio.
+
+        Without `reservations:read`, only your own lines are found.
+
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio/lines/{}", reservation_id, line_number))
+        )
+        return response.model(models.FolioLine)
+
+    def reverse_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.CorrectionReason | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Reverse a line of a folio.
+
+        Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
+        `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
+        Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+    def split_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.FolioLineSplit,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Split a charge.
+
+        An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes and its discounts. A night or
+        an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
+        discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
+        and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
+        the version of the reservation.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
+
+    def move_lines(
+        self,
+        reservation_id: str,
+        body: models.FolioLinesMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Move charges to another payer.
+
+        Each gets a reversal and a copy with `moved_from_line_number`. Payments, and charges on a valid invoice, cannot move. Discounts go
+        with their charges. A payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
+        payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
+        reservation.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/move-lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
+
+    def set_routing(
+        self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None
+    ) -> models.Folio:
+        """Set the payers of new charges.
+
+        For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+        `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Folio)
+
+    def create_tax_waiver(
+        self,
+        reservation_id: str,
+        body: models.FolioTaxWaiverCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Waive tourist tax.
+
+        It covers the nights that the stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and
+        the response is the first. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/tax-waivers", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+    def waive_fees(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Waive unpaid fees.
+
+        The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/waive-fees", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def create_write_off(
+        self,
+        reservation_id: str,
+        body: models.WriteOffCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
+        """Write off a balance.
+
+        Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
+        comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
+        People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/write-offs", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.FolioLine)
+
+
+class FrontDesk(_Resource):
+    """Operations on front desk."""
+
+    def list_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
+        """List the arrivals of a date.
+
+        The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.HotelStayPage)
+
+    def list_departures(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
+        """List the departures of a date.
+
+        The stays with this date of departure, one for each room. Early departures are included.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/departures", hotel_id), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.HotelStayPage)
+
+    def list_deposits(
+        self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List unpaid deposits.
+
+        Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
+        the payment method `bank_transfer`. An overdue deposit cancels nothing.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `overdue`: Only those that were due before the hotel's business date
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/deposits", hotel_id), query={"overdue": overdue, "limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+    def get_emergency_list(self, hotel_id: str) -> bytes:
+        """Get the emergency list as PDF.
+
+        For working while the server is down: the guests in house, the next departures and the arrivals of the next three days, with
+        their rooms, phone numbers and balances, and the state of each room. Set the hotel's `emergency_list_time` to have it mailed
+        daily. With the numbers of many guests, it needs a recent sign-in.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/emergency-list.pdf", hotel_id)))
+        return response.content
+
+    def list_in_house(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
+        """List the in-house guests of a date.
+
+        For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
+        have not arrived. For another date, the stays that include its night.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/in-house", hotel_id), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.HotelStayPage)
+
+    def get_night_audit(self, hotel_id: str) -> models.NightAudit:
+        """Get the night audit.
+
+        A business day ends by itself, at the hotel's `day_end_time`. This lists the decisions that are left: guests who have neither
+        arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/night-audit", hotel_id)))
+        return response.model(models.NightAudit)
+
+    def list_options(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List open options.
+
+        The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
+        release its rooms.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/options", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+    def list_overdue_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
+        """List overdue arrivals.
+
+        For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
+        staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
+        return Pages(self._transport, call, models.HotelStayPage)
+
+    def list_payment_requests(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List unpaid payment links.
+
+        Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/payment-requests", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+    def list_register(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> Pages[models.RegisterEntryPage, models.RegisterEntry]:
+        """List the guest register.
+
+        The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
+        come have no entry. Numbers of
+        documents, and the addresses of many people, need a recent sign-in and are in the security log.
+
+        Scope: `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date of arrival
+        - `to`: The last date of arrival, included
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/register", hotel_id), query={"from": from_, "to": to, "limit": limit})
+        return Pages(self._transport, call, models.RegisterEntryPage)
+
+    def get_register_csv(self, hotel_id: str, *, from_: date, to: date) -> str:
+        """Get the guest register as CSV.
+
+        One file with the entries of `listRegister`, and a row for each person.
+
+        Scope: `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date of arrival
+        - `to`: The last date of arrival, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/register.csv", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.text
+
+    def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
+        """Get the tape chart.
+
+        The confirmed stays of at most 62 nights, in their rooms, and those of open options.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.TapeChart)
+
+    def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo a check-in.
+
+        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def check_in(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Check a guest in.
+
+        Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
+        `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-in", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo a check-out.
+
+        Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
+        again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def check_out(
+        self,
+        reservation_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Check a guest out.
+
+        Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+        with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
+        at the end of the hotel's day. After the stay, a confirmed reservation can be checked
+        out too: its check-in was not recorded. `warnings` has the code `open_balance` if an amount is still due. A guest who is still checked in after
+        the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-out", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo a no-show.
+
+        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+        taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def no_show(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Mark a reservation as a no-show.
+
+        For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
+        releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/no-show", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def send_keys(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> None:
+        """Send a guest the keys.
+
+        Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
+        arrival, once the stay is paid or guaranteed. Until then the night audit has the task `keys_withheld` on the day of arrival. 422 if
+        the hotel has no such text, or the guest has no address.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/send-keys", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+
+class Groups(_Resource):
+    """Operations on groups."""
+
+    def list(self, *, limit: int | None = None) -> Pages[models.ClusterGroupPage, models.ClusterGroup]:
+        """List groups.
+
+        All groups with their replicas, sorted by name.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/groups"), query={"limit": limit})
+        return Pages(self._transport, call, models.ClusterGroupPage)
+
+    def get(self, service: str, shard: int) -> models.ClusterGroup:
+        """Get a group.
+
+        Its leader, its replicas, and any problems.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/groups/{}/{}", service, shard)))
+        return response.model(models.ClusterGroup)
+
+    def skip_entry(self, service: str, shard: int, index: int, *, idempotency_key: str | None = None) -> None:
+        """Skip a log entry.
+
+        For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
+        command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
+        replica has stopped at this entry; 409 if another replica has applied it.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def release_parked(
+        self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None
+    ) -> None:
+        """Release a parked row.
+
+        Retries a parked row of a group's outbox, or drops it permanently.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def recover(
+        self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None
+    ) -> models.ClusterGroup:
+        """Recover a group from one replica.
+
+        For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
+        from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
+        forced, while another replica that can be reached has more entries.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/recover", service, shard),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterGroup)
+
+    def unpin(self, service: str, shard: int, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
+        """Unpin a group.
+
+        Automatic balancing does not undo an operator's move until its group is unpinned.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/unpin", service, shard),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterBalancing)
+
+
+class Guests(_Resource):
+    """Operations on guests."""
+
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        q: str | None = None,
+        in_register: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.GuestItemPage, models.GuestItem]:
+        """List or find guests.
+
+        Without `q`, all guests by name. A page of a search can be short and still have a next page.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `q`: The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national or international form, the email address, a booking number, or the room of a guest in house
+        - `in_register`: Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of records: only `exportPersonalData` and `erasePersonalData` take them
+        - `updated_since`: Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or `in_register`
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/guests", hotel_id),
+            query={"q": q, "in_register": in_register, "updated_since": updated_since, "limit": limit},
+        )
+        return Pages(self._transport, call, models.GuestItemPage)
+
+    def create(
+        self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None
+    ) -> models.GuestRecord:
+        """Add a guest.
+
+        For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/guests", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
+        return response.model(models.GuestRecord)
+
+    def get(self, hotel_id: str, guest_id: str) -> models.GuestRecord:
+        """Get a guest.
+
+        The id of a record that was merged into another one returns that one, with its own `id`.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id)))
+        return response.model(models.GuestRecord)
+
+    def update(
+        self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None
+    ) -> models.GuestRecord:
+        """Change a guest.
+
+        The guest's reservations keep their own contact details, to which their mails are sent.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match)
+        )
+        return response.model(models.GuestRecord)
+
+    def merge(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.GuestMerge,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestRecord:
+        """Merge a duplicate into a guest.
+
+        The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
+        The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
+        has more than 200 reservations: merge the other way round.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/merge", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.GuestRecord)
+
+    def list_notes(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> Pages[models.GuestNotePage, models.GuestNote]:
+        """List the notes about a guest.
+
+        The oldest first.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id), query={"limit": limit})
+        return Pages(self._transport, call, models.GuestNotePage)
+
+    def create_note(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestNote:
+        """Add a note about a guest.
+
+        Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.GuestNote)
+
+    def delete_note(self, hotel_id: str, guest_id: str, note_id: str, *, if_match: str | None = None) -> None:
+        """Remove a note about a guest.
+
+        Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match)
+        )
+
+    def get_note(self, hotel_id: str, guest_id: str, note_id: str) -> models.GuestNote:
+        """Get a note about a guest.
+
+        404 once it is removed.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id))
+        )
+        return response.model(models.GuestNote)
+
+    def list_reservations(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List the reservations of a guest.
+
+        Those that the guest has made or has a room in, the latest check-out first.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/guests/{}/reservations", hotel_id, guest_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+
+class Hotels(_Resource):
+    """Operations on hotels."""
+
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.HotelSummaryPage, models.HotelSummary]:
+        """List your hotels.
+
+        Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked. Their settings are
+        in `getHotel`.
+
+        Scope: `hotel:read` or `rates:read` or `promotions:read` or `rooms:read` or `stays:read` or `reservations:read` or `payments:read` or `folio:write` or `invoices:read` or `reports:read` or `feeds:read` or `imports:write` or `privacy:write` or `staff:read` or `bank_details:write` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `feeds:write` or `connections:write` or `exports:read` or `hotel:manage` or `staff:write`.
+
+        - `updated_since`: Only if changed at or after this instant.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels"), query={"updated_since": updated_since, "limit": limit})
+        return Pages(self._transport, call, models.HotelSummaryPage)
+
+    def create(self, body: models.HotelCreate, *, idempotency_key: str | None = None) -> models.Hotel:
+        """Create a hotel.
+
+        With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
+        otherwise.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Hotel)
+
+    def import_all(
+        self, body: Sequence[models.HotelCreate], *, idempotency_key: str | None = None
+    ) -> models.ImportResults:
+        """Import hotels.
+
+        Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
+        each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
+        object on each line (NDJSON, `application/x-ndjson`).
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/import"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ImportResults)
 
     def get(self, hotel_id: str) -> models.Hotel:
         """Get a hotel.
 
-        Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+        With all of its room types and rate plans, including those that are off sale.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/hotels/{}", hotel_id)))
         return response.model(models.Hotel)
 
-    def list_offers(
+    def update(
+        self, hotel_id: str, body: models.HotelUpdate, *, dry_run: bool | None = None, if_match: str | None = None
+    ) -> models.Hotel:
+        """Change a hotel.
+
+        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
+        open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
+
+        Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match)
+        )
+        return response.model(models.Hotel)
+
+    def close_lost_period(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
+        """Close the lost period.
+
+        Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
+        for good. Without a lost period it changes nothing.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/lost-period/close", hotel_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
+
+    def review_surge(self, hotel_id: str, body: models.SurgeReview, *, idempotency_key: str | None = None) -> None:
+        """Review a surge of reservations.
+
+        Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
+        `reinstateReservation` takes it back. Reservations that are not in that list, for example because they were paid since, stay as they are.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/surge/review", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def get_tax_change(self, hotel_id: str) -> models.TaxChange:
+        """Get the progress of a change of taxes.
+
+        After a hotel's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/tax-change", hotel_id)))
+        return response.model(models.TaxChange)
+
+
+class Housekeeping(_Resource):
+    """Operations on housekeeping."""
+
+    def get_head_counts(self, hotel_id: str, *, date: date) -> models.HeadCounts:
+        """Get the head counts of a night.
+
+        The people in each room, with their cots, meals and extras. The breakfast list of a morning is that of the night before.
+
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `date`: The date on which the night begins
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/head-counts", hotel_id), query={"date": date}))
+        return response.model(models.HeadCounts)
+
+    def list_room_faults(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.RoomFaultPage, models.RoomFault]:
+        """List the faults of rooms.
+
+        Those that are open, by the number of their room.
+
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/room-faults", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.RoomFaultPage)
+
+    def close_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
+        """Close a fault of a room.
+
+        Without `desk:write`, only your own can be closed. Repeating it changes nothing.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/close-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    def get_minibar(self, hotel_id: str, room_id: str) -> models.Minibar:
+        """Get the minibar of a room.
+
+        The articles, and the stays that can be charged for them. It names no guest and no reservation.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/minibar", hotel_id, room_id)))
+        return response.model(models.Minibar)
+
+    def reverse_minibar_line(
+        self,
+        hotel_id: str,
+        room_id: str,
+        line_number: int,
+        body: models.MinibarReversal,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.Minibar:
+        """Reverse an article of a minibar.
+
+        409 `not-reversible` unless its line is `reversible`. The front desk corrects others with `reverseFolioLine`.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/lines/{}/reverse", hotel_id, room_id, line_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Minibar)
+
+    def post_minibar(
+        self, hotel_id: str, room_id: str, body: models.MinibarPosting, *, idempotency_key: str | None = None
+    ) -> models.Minibar:
+        """Post articles of a minibar.
+
+        Charges them to a stay at their listed prices, all or none. Send an `Idempotency-Key`, so that a retry does not charge twice.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/post", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Minibar)
+
+    def report_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
+        """Report a fault of a room.
+
+        The front desk sees it among its tasks. The room stays on sale, and has at most 10 faults. Repeating it changes nothing.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/report-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+
+class Invoices(_Resource):
+    """Operations on invoices."""
+
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        only_open: bool | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.InvoicePage, models.Invoice]:
+        """List the invoices of a hotel.
+
+        With their credit notes, the newest first; with `updated_since`, the latest change first.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `only_open`: Only those with an open amount
+        - `from_`: Only if issued on or after this date
+        - `to`: Only if issued on or before this date
+        - `updated_since`: Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/invoices", hotel_id),
+            query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
+        return Pages(self._transport, call, models.InvoicePage)
+
+    def list_uninvoiced_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
+        """List reservations without an invoice.
+
+        Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
+        before the hotel was moved to this server, those of erased guests, and those whose invoice would have lacked the
+        hotel's `vat_id` or a required address. The oldest come first. `getUninvoicedCharges` names the detail.
+        Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/uninvoiced-reservations", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationPage)
+
+    def get(self, invoice_id: str) -> models.Invoice:
+        """Get an invoice or a credit note.
+
+        Returns it as data. It is also available as PDF and as XML.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
+        return response.model(models.Invoice)
+
+    def cancel(
+        self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Invoice:
+        """Cancel an invoice with a credit note.
+
+        Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
+        Repeating it returns the same credit note.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/invoices/{}/credit-note", invoice_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invoice)
+
+    def get_document(self, invoice_id: str) -> bytes:
+        """Get an invoice as PDF.
+
+        A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.pdf", invoice_id)))
+        return response.content
+
+    def get_xml(self, invoice_id: str) -> str:
+        """Get an invoice as XML.
+
+        EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
+        return response.text
+
+    def list_for_reservation(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> Pages[models.InvoicePage, models.Invoice]:
+        """List the invoices of a reservation.
+
+        With their credit notes, in the order of their issue.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id), query={"limit": limit})
+        return Pages(self._transport, call, models.InvoicePage)
+
+    def create(
+        self,
+        reservation_id: str,
+        body: models.InvoiceCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Invoice:
+        """Issue an invoice.
+
+        It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
+        card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
+        credit notes, and is mailed to its payer. Without a `vat_id` of the hotel it is a plain bill.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/invoices", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invoice)
+
+    def get_uninvoiced_charges(self, reservation_id: str) -> models.UninvoicedCharges:
+        """Get the charges without an invoice.
+
+        For staff: each payer's sum, and the detail without which its invoice is withheld. Set the hotel's `vat_id`, or call
+        `createInvoice` with a `buyer`.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/reservations/{}/uninvoiced-charges", reservation_id)))
+        return response.model(models.UninvoicedCharges)
+
+
+class Moves(_Resource):
+    """Operations on moves."""
+
+    def list(
+        self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.ReplicaMovePage, models.ReplicaMove]:
+        """List moves.
+
+        Newest first; old moves that have ended are dropped. A single node has none.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `active`: Only moves that have not ended
+        - `updated_since`: Only if their phase changed at or after this instant.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit}
+        )
+        return Pages(self._transport, call, models.ReplicaMovePage)
+
+    def create(self, body: models.ReplicaMoveCreate, *, idempotency_key: str | None = None) -> models.ReplicaMove:
+        """Move a replica, or leadership.
+
+        Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
+        returns the same move.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ReplicaMove)
+
+    def get(self, move_id: str) -> models.ReplicaMove:
+        """Get a move.
+
+        Read it again until `phase` is `done`, `failed` or `cancelled`.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/moves/{}", move_id)))
+        return response.model(models.ReplicaMove)
+
+    def cancel(self, move_id: str, *, idempotency_key: str | None = None) -> models.ReplicaMove:
+        """Cancel a move.
+
+        Possible until the move is switching. Added replicas are removed again.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ReplicaMove)
+
+
+class Nodes(_Resource):
+    """Operations on nodes."""
+
+    def list(self, *, limit: int | None = None) -> Pages[models.ClusterNodePage, models.ClusterNode]:
+        """List nodes.
+
+        Sorted by name, without decommissioned nodes.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/nodes"), query={"limit": limit})
+        return Pages(self._transport, call, models.ClusterNodePage)
+
+    def get(self, node: str) -> models.ClusterNode:
+        """Get a node.
+
+        Also one that was decommissioned.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/nodes/{}", node)))
+        return response.model(models.ClusterNode)
+
+    def decommission(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
+        """Remove a node permanently.
+
+        Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
+        the replicas and groups would be left without a spare one; a dry run lists these groups.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only return the plan
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/decommission", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.NodeDrainResult)
+
+    def drain(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
+        """Drain a node.
+
+        Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
+        that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
+        lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only return the plan
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/drain", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.NodeDrainResult)
+
+    def kill(self, node: str, *, idempotency_key: str | None = None) -> None:
+        """Kill a node to try out a failure.
+
+        Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
+        respond.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key())
+        )
+
+    def start(self, node: str, *, idempotency_key: str | None = None) -> None:
+        """Start a node that was killed.
+
+        Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key())
+        )
+
+    def uncordon(self, node: str, *, idempotency_key: str | None = None) -> models.ClusterNode:
+        """Let a node take replicas again.
+
+        Ends a drain.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterNode)
+
+
+class Offers(_Resource):
+    """Operations on offers."""
+
+    def list(
         self,
         hotel_id: str,
         *,
@@ -1008,112 +3775,9 @@ class Hotels(_Resource):
         )
         return Pages(self._transport, call, models.HotelNightPage)
 
-    def list_reviews(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReviewPage, models.Review]:
-        """List the reviews of a hotel.
-
-        Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then it is the rating
-        with which the hotel was imported.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/hotels/{}/reviews", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReviewPage)
-
-
-class Invoices(_Resource):
-    """Operations on `invoices`."""
-
-    def get(self, invoice_id: str) -> models.Invoice:
-        """Get an invoice or a credit note.
-
-        Returns it as data. It is also available as PDF and as XML.
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
-        return response.model(models.Invoice)
-
-    def cancel(
-        self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Invoice:
-        """Cancel an invoice with a credit note.
-
-        Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
-        Repeating it returns the same credit note.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/invoices/{}/credit-note", invoice_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Invoice)
-
-    def get_document(self, invoice_id: str) -> bytes:
-        """Get an invoice as PDF.
-
-        A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.pdf", invoice_id)))
-        return response.content
-
-    def get_xml(self, invoice_id: str) -> str:
-        """Get an invoice as XML.
-
-        EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
-        return response.text
-
-
-class SigningKeys(_Resource):
-    """Operations on `keys`."""
-
-    def list(self, *, limit: int | None = None) -> Pages[models.SigningKeyPage, models.SigningKey]:
-        """List signing keys.
-
-        All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
-
-        Scope: `cluster:read` or `cluster:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/keys"), query={"limit": limit})
-        return Pages(self._transport, call, models.SigningKeyPage)
-
-    def rotate(self, *, idempotency_key: str | None = None) -> models.SigningKeyPage:
-        """Rotate signing keys.
-
-        Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
-        before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
-        Keys also rotate by themselves, every 30 days.
-
-        Scope: `cluster:manage`.
-        """
-        response = self._transport.send(Call("POST", path("/v1/keys"), idempotency_key=idempotency_key or new_key()))
-        return response.model(models.SigningKeyPage)
-
-    def withdraw(self, key_id: str) -> None:
-        """Withdraw a signing key.
-
-        For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
-        again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
-
-        Scope: `cluster:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/keys/{}", key_id)))
-
 
 class PaymentSettings(_Resource):
-    """Operations on `payment-settings`."""
+    """Operations on payment settings."""
 
     def get(self, *, hotel_id: str | None = None) -> models.PaymentSettings:
         """Get the settings for a card form.
@@ -1128,7 +3792,7 @@ class PaymentSettings(_Resource):
 
 
 class Payments(_Resource):
-    """Operations on `payments`."""
+    """Operations on payments."""
 
     def list(
         self,
@@ -1189,8 +3853,8 @@ class Payments(_Resource):
         A confirmed reservation can have any number of payments, each by card up to the amount that is due.
 
         Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
-        id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
-        is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
+        id of one of the hotel's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+        is credit. Cash that settles the balance to the hotel's `cash_step_amount` has its difference written off.
 
         Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
@@ -1230,33 +3894,6 @@ class Payments(_Resource):
             )
         )
         return response.model(models.Payment)
-
-    def list_credit_notes(
-        self, payment_id: str, *, limit: int | None = None
-    ) -> Pages[models.CreditNotePage, models.CreditNote]:
-        """List the refund receipts of a payment.
-
-        A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
-        money of a refund later, another refund receipt `reverses` the first one.
-
-        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/payments/{}/credit-notes", payment_id), query={"limit": limit})
-        return Pages(self._transport, call, models.CreditNotePage)
-
-    def get_credit_note(self, payment_id: str, number: str) -> bytes:
-        """Get a refund receipt as PDF.
-
-        The document that the guest got with the mail about the refund.
-
-        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/payments/{}/credit-notes/{}/credit-note.pdf", payment_id, number))
-        )
-        return response.content
 
     def decide_dispute(
         self,
@@ -1323,81 +3960,6 @@ class Payments(_Resource):
         response = self._transport.send(Call("GET", path("/v1/payments/{}/receipt.pdf", payment_id)))
         return response.content
 
-    def create_refund(
-        self,
-        payment_id: str,
-        body: models.RefundCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Refund:
-        """Refund a payment.
-
-        For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
-        `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
-        counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
-
-        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/payments/{}/refunds", payment_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Refund)
-
-    def retry_refund(
-        self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Refund:
-        """Retry a refund that failed.
-
-        For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-        `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
-        payer's present credit: make a new refund of the credit then.
-
-        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Refund)
-
-    def settle_refund(
-        self,
-        payment_id: str,
-        refund_id: str,
-        body: models.RefundSettle,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Payment:
-        """Settle a refund that failed.
-
-        For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
-        refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
-
-        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Payment)
-
     def void_payment(
         self,
         payment_id: str,
@@ -1425,9 +3987,131 @@ class Payments(_Resource):
         )
         return response.model(models.Payment)
 
+    def charge_saved_card(
+        self,
+        reservation_id: str,
+        body: models.SavedCardCharge | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Charge the saved card.
+
+        After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
+        reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+
+        The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
+        hotel's `card_incidentals_max_amount`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+        in the security log.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/charge", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def send_link(
+        self,
+        reservation_id: str,
+        body: models.PaymentLinkCreate | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Mail the guest a payment link.
+
+        At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
+        payment is open.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/payment-link", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+
+class Photos(_Resource):
+    """Operations on photos."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.HotelPhotoPage, models.HotelPhoto]:
+        """List the photos of a hotel.
+
+        In their order, without those of other servers, which the hotel names itself.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/photos", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.HotelPhotoPage)
+
+    def create(
+        self, hotel_id: str, body: models.HotelPhotoCreate, *, idempotency_key: str | None = None
+    ) -> models.HotelPhoto:
+        """Add a photo to a hotel.
+
+        It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel has at
+        most 60 photos, with those of its room types. A file is not added twice for the same place.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/photos", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
+        return response.model(models.HotelPhoto)
+
+    def delete(self, hotel_id: str, photo_id: str, *, if_match: str | None = None) -> None:
+        """Remove a photo.
+
+        Its files are deleted as well.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), if_match=if_match))
+
+    def get(self, hotel_id: str, photo_id: str) -> models.HotelPhoto:
+        """Get a photo.
+
+        Its description and its size. The file is at `path`.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id)))
+        return response.model(models.HotelPhoto)
+
+    def update(
+        self, hotel_id: str, photo_id: str, body: models.HotelPhotoUpdate, *, if_match: str | None = None
+    ) -> models.HotelPhoto:
+        """Change a photo.
+
+        Its description, its room type, or its place among the photos of the hotel.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match)
+        )
+        return response.model(models.HotelPhoto)
+
 
 class Privacy(_Resource):
-    """Operations on `privacy`."""
+    """Operations on privacy."""
 
     def erase_personal_data(
         self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
@@ -1450,8 +4134,8 @@ class Privacy(_Resource):
     ) -> models.PrivacyExport:
         """Export a person's data.
 
-        Managers get the person's guest records and reservations at their properties, with payments and reviews. Administrators get those
-        of all properties, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
+        Managers get the person's guest records and reservations at their hotels, with payments and reviews. Administrators get those
+        of all hotels, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
         people use an address, the request needs `name` or `all`.
 
         Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
@@ -1462,1774 +4146,10 @@ class Privacy(_Resource):
         return response.model(models.PrivacyExport)
 
 
-class Properties(_Resource):
-    """Operations on `properties`."""
+class PromotionCodes(_Resource):
+    """Operations on promotion codes."""
 
-    def list(
-        self, *, updated_since: datetime | None = None, limit: int | None = None
-    ) -> Pages[models.PropertyPage, models.Property]:
-        """List the properties that you manage.
-
-        Sorted by id, including those that cannot be booked.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `updated_since`: Only if changed at or after this instant.
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties"), query={"updated_since": updated_since, "limit": limit})
-        return Pages(self._transport, call, models.PropertyPage)
-
-    def create(self, body: models.PropertyCreate, *, idempotency_key: str | None = None) -> models.Property:
-        """Create a property.
-
-        With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
-        otherwise.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/properties"), body=body, idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.Property)
-
-    def import_all(
-        self, body: Sequence[models.PropertyCreate], *, idempotency_key: str | None = None
-    ) -> models.ImportResults:
-        """Import properties.
-
-        Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
-        each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
-        object on each line (NDJSON, `application/x-ndjson`).
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("POST", path("/v1/properties/import"), body=body, idempotency_key=idempotency_key or new_key())
-        )
-        return response.model(models.ImportResults)
-
-    def get(self, hotel_id: str) -> models.Property:
-        """Get a property.
-
-        With all of its room types and rate plans, including those that are off sale.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}", hotel_id)))
-        return response.model(models.Property)
-
-    def update(
-        self, hotel_id: str, body: models.PropertyUpdate, *, dry_run: bool | None = None, if_match: str | None = None
-    ) -> models.Property:
-        """Change a property.
-
-        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
-        open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
-
-        Scope: `hotel:write` or `hotel:manage`.
-
-        - `dry_run`: If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match)
-        )
-        return response.model(models.Property)
-
-    def list_adjustments(
-        self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None
-    ) -> Pages[models.AdjustmentPage, models.Adjustment]:
-        """List the adjustments by staff.
-
-        Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `from_`: The first day
-        - `to`: The last day, included
-        - `by`: Only those of this user or client
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/adjustments", hotel_id),
-            query={"from": from_, "to": to, "by": by, "limit": limit},
-        )
-        return Pages(self._transport, call, models.AdjustmentPage)
-
-    def get_adjustments_csv(self, hotel_id: str, *, from_: date, to: date, by: str | None = None) -> str:
-        """Get the adjustments by staff as a table.
-
-        One CSV file with all items of `listAdjustments`.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `from_`: The first day
-        - `to`: The last day, included
-        - `by`: Only those of this user or client
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by})
-        )
-        return response.text
-
-    def get_ari(self, hotel_id: str, *, from_: date, to: date) -> models.Ari:
-        """Get availability, rates and restrictions for a channel.
-
-        One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
-        A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
-        again after midnight at the property, when advance-purchase windows move.
-
-        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first night
-        - `to`: The last night, included
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/ari", hotel_id), query={"from": from_, "to": to})
-        )
-        return response.model(models.Ari)
-
-    def list_arrivals(
-        self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> Pages[models.HotelStayPage, models.HotelStay]:
-        """List the arrivals of a date.
-
-        The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `date`: The hotel's local date
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.HotelStayPage)
-
-    def list_blocks(
-        self, hotel_id: str, *, from_: date | None = None, to: date | None = None, limit: int | None = None
-    ) -> Pages[models.BlockPage, models.Block]:
-        """List the blocks of a property.
-
-        By their last check-out, also those that are released or cancelled.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: Only those whose last night is this one or a later one
-        - `to`: Only those whose first night is this one or an earlier one
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/blocks", hotel_id), query={"from": from_, "to": to, "limit": limit})
-        return Pages(self._transport, call, models.BlockPage)
-
-    def create_block(
-        self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None
-    ) -> models.Block:
-        """Create a block.
-
-        A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
-        few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/blocks", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Block)
-
-    def get_block(self, hotel_id: str, block_id: str) -> models.Block:
-        """Get a block.
-
-        With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/blocks/{}", hotel_id, block_id)))
-        return response.model(models.Block)
-
-    def update_block(
-        self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None
-    ) -> models.Block:
-        """Change a block.
-
-        Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
-        409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Block)
-
-    def get_block_exposure(self, hotel_id: str, block_id: str) -> models.BlockExposure:
-        """Get the exposure of a block's organiser.
-
-        The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0 without an organiser.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/blocks/{}/exposure", hotel_id, block_id)))
-        return response.model(models.BlockExposure)
-
-    def release_block(
-        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Block:
-        """Release a block.
-
-        Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/blocks/{}/release", hotel_id, block_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Block)
-
-    def replace_block_link(
-        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Block:
-        """Replace the link of a block.
-
-        Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/blocks/{}/replace-link", hotel_id, block_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Block)
-
-    def list_block_reservations(
-        self, hotel_id: str, block_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List the reservations of a block.
-
-        The oldest first, also cancelled ones, but without holds that have ended.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/blocks/{}/reservations", hotel_id, block_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-    def import_rooming_list(
-        self,
-        hotel_id: str,
-        block_id: str,
-        body: models.RoomingList,
-        *,
-        dry_run: bool | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.RoomingListResult:
-        """Book a rooming list.
-
-        Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
-        `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
-        the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-
-        - `dry_run`: If true, nothing changes: the response is the result that the list would have
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/blocks/{}/rooming-list", hotel_id, block_id),
-                body=body,
-                query={"dry_run": dry_run},
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.RoomingListResult)
-
-    def get_books(self, hotel_id: str, *, from_: date | None = None, to: date | None = None) -> models.Books:
-        """Get the state of the books.
-
-        The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `from_`: The first of the closed days; by default 30 days before `to`
-        - `to`: The last of the closed days; by default the last that is closed
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/books", hotel_id), query={"from": from_, "to": to})
-        )
-        return response.model(models.Books)
-
-    def get_books_archive(self, hotel_id: str, *, from_: date, to: date, without_pdfs: bool | None = None) -> bytes:
-        """Get the books of a period as an archive.
-
-        A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
-        cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
-        `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
-        while it is written; after a failure, the connection ends early. It needs a recent sign-in, and is in the security log.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `from_`: The first day
-        - `to`: The last day, included
-        - `without_pdfs`: Leaves out the PDFs of invoices, which take most of the time
-        """
-        response = self._transport.send(
-            Call(
-                "GET",
-                path("/v1/properties/{}/books.zip", hotel_id),
-                query={"from": from_, "to": to, "without_pdfs": without_pdfs},
-            )
-        )
-        return response.content
-
-    def get_calendars(
-        self, hotel_id: str, *, from_: date, to: date
-    ) -> Pages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
-        """Get the calendar of all room types.
-
-        Rates, availability and restrictions for at most 732 nights. There is one page.
-
-        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first night
-        - `to`: The last night, included
-        """
-        call = Call("GET", path("/v1/properties/{}/calendar", hotel_id), query={"from": from_, "to": to})
-        return Pages(self._transport, call, models.RoomTypeCalendarPage)
-
-    def set_calendars(self, hotel_id: str, body: models.PropertyCalendarUpdate) -> None:
-        """Set rates, inventory or restrictions of many nights and room types.
-
-        All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
-        prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
-
-        Scope: `rates:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("PUT", path("/v1/properties/{}/calendar", hotel_id), body=body))
-
-    def list_calendar_changes(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.CalendarChangePage, models.CalendarChange]:
-        """List the latest changes of the calendars.
-
-        The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
-
-        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/calendar-changes", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.CalendarChangePage)
-
-    def undo_calendar_change(self, hotel_id: str, change_number: int) -> None:
-        """Undo a change of a calendar.
-
-        Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
-        one first. Repeating it changes nothing.
-
-        Scope: `rates:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/calendar-changes/{}", hotel_id, change_number)))
-
-    def get_cash_day(self, hotel_id: str, *, date: date | None = None) -> models.CashDay:
-        """Get a day of the cash book.
-
-        The cash in the drawer, the takings by method, and the cash that each person has handled.
-
-        Scope: `billing:write` or `books:read` or `hotel:manage`.
-
-        - `date`: The business date; by default the present one
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/cash-book", hotel_id), query={"date": date})
-        )
-        return response.model(models.CashDay)
-
-    def list_cash_entries(
-        self, hotel_id: str, *, date: date | None = None, limit: int | None = None
-    ) -> Pages[models.CashEntryPage, models.CashEntry]:
-        """List the entries of the cash book.
-
-        Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
-
-        Scope: `billing:write` or `books:read` or `hotel:manage`.
-
-        - `date`: The business date; by default the present one
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/cash-book/entries", hotel_id), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.CashEntryPage)
-
-    def create_cash_entry(
-        self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None
-    ) -> models.CashEntry:
-        """Add an entry to the cash book.
-
-        It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
-        balance is the cash that was counted. 422 if more would leave the drawer than it has.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/cash-book/entries", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CashEntry)
-
-    def get_cash_entry(self, hotel_id: str, entry_number: int) -> models.CashEntry:
-        """Get an entry of the cash book.
-
-        With the number of its reversal, if it has one.
-
-        Scope: `billing:write` or `books:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/cash-book/entries/{}", hotel_id, entry_number))
-        )
-        return response.model(models.CashEntry)
-
-    def reverse_cash_entry(
-        self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None
-    ) -> models.CashEntry:
-        """Reverse an entry of the cash book.
-
-        For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
-        nothing. A payment or a refund is corrected on its reservation or company.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/cash-book/entries/{}/reverse", hotel_id, entry_number),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CashEntry)
-
-    def delete_channel_connection(self, hotel_id: str, *, if_match: str | None = None) -> None:
-        """Disconnect the channel manager.
-
-        Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/channel-connection", hotel_id), if_match=if_match))
-
-    def get_channel_connection(self, hotel_id: str) -> models.ChannelConnection:
-        """Get the connection to a channel manager.
-
-        With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/channel-connection", hotel_id)))
-        return response.model(models.ChannelConnection)
-
-    def update_channel_connection(
-        self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None
-    ) -> models.ChannelConnection:
-        """Map rooms and rates, or switch the connection.
-
-        While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
-        bookings become reservations. A room that leaves the mapping is closed there.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/channel-connection", hotel_id), body=body, if_match=if_match)
-        )
-        return response.model(models.ChannelConnection)
-
-    def set_channel_connection(
-        self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None
-    ) -> models.ChannelConnection:
-        """Connect a channel manager.
-
-        Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
-        `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
-        The connection has not been tried against the live service of Beds24.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PUT", path("/v1/properties/{}/channel-connection", hotel_id), body=body, if_match=if_match)
-        )
-        return response.model(models.ChannelConnection)
-
-    def close_channel_connection(
-        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.ChannelConnection:
-        """Close the rooms and switch off.
-
-        Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
-        that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/channel-connection/close", hotel_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ChannelConnection)
-
-    def compare_channel_connection(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
-        """Compare with the channel manager now.
-
-        Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
-        The result is in the connection once `comparing` is false.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/channel-connection/compare", hotel_id),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def preview_channel_connection(self, hotel_id: str, *, from_: date | None = None) -> models.ChannelPreview:
-        """Preview what the channel manager gets.
-
-        14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
-        404 until a property of the channel manager has been read.
-
-        Scope: `connections:write` or `hotel:manage`.
-
-        - `from_`: The first night; today by default. The preview stays within the nights that are sent.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/channel-connection/preview", hotel_id), query={"from": from_})
-        )
-        return response.model(models.ChannelPreview)
-
-    def replace_channel_webhook_key(
-        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.ChannelConnection:
-        """Replace the key of the channel manager's webhook.
-
-        The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
-
-        Scope: `connections:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/channel-connection/replace-webhook-key", hotel_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ChannelConnection)
-
-    def list_channel_messages(
-        self,
-        hotel_id: str,
-        *,
-        status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None,
-        limit: int | None = None,
-    ) -> Pages[models.ChannelMessagePage, models.ChannelMessage]:
-        """List the messages from portals.
-
-        The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
-        two after the departure.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `status`: Only those with this status
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET", path("/v1/properties/{}/channel-messages", hotel_id), query={"status": status, "limit": limit}
-        )
-        return Pages(self._transport, call, models.ChannelMessagePage)
-
-    def resolve_channel_message(
-        self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None
-    ) -> models.ChannelMessage:
-        """Resolve a message from a portal.
-
-        Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
-        revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/channel-messages/{}/resolve", hotel_id, message_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ChannelMessage)
-
-    def get_channel_reservation(self, hotel_id: str, channel: str, external_id: str) -> models.ChannelDelivery:
-        """Get a portal's reservation.
-
-        With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
-        or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
-
-        Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
-        )
-        return response.model(models.ChannelDelivery)
-
-    def put_channel_reservation(
-        self,
-        hotel_id: str,
-        channel: str,
-        external_id: str,
-        body: models.ChannelReservation,
-        *,
-        if_match: str | None = None,
-    ) -> models.ChannelDelivery:
-        """Deliver a portal's reservation.
-
-        Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
-        differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
-        no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
-        cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
-
-        202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
-        another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
-
-        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
-        and `If-Match` takes its `ETag`.
-
-        A reservation that another client or the property's connection has delivered gets 403, unless the token also has `desk:write`.
-
-        Scope: `channel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "PUT",
-                path("/v1/properties/{}/channel-reservations/{}/{}", hotel_id, channel, external_id),
-                body=body,
-                if_match=if_match,
-            )
-        )
-        return response.model(models.ChannelDelivery)
-
-    def list_closures(
-        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
-    ) -> Pages[models.ClosurePage, models.Closure]:
-        """List the closures of rooms.
-
-        The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
-        neither our own nights that a portal repeats, nor the nights of that portal's reservations.
-
-        Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first night
-        - `to`: The last night, included
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call(
-            "GET", path("/v1/properties/{}/closures", hotel_id), query={"from": from_, "to": to, "limit": limit}
-        )
-        return Pages(self._transport, call, models.ClosurePage)
-
-    def list_companies(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.CompanyPage, models.Company]:
-        """List the companies.
-
-        By name, including those that are not active.
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/companies", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.CompanyPage)
-
-    def create_company(
-        self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None
-    ) -> models.Company:
-        """Add a company.
-
-        By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Company)
-
-    def get_company(self, hotel_id: str, company_id: str) -> models.Company:
-        """Get a company.
-
-        Its details and its terms. Its account is a resource of its own.
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/companies/{}", hotel_id, company_id)))
-        return response.model(models.Company)
-
-    def update_company(
-        self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None
-    ) -> models.Company:
-        """Change a company.
-
-        Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
-        `active` to false.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Company)
-
-    def get_company_account(self, hotel_id: str, company_id: str) -> models.CompanyAccount:
-        """Get the account of a company.
-
-        Its open items by age, and the reservations with charges that are on no invoice.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/companies/{}/account", hotel_id, company_id))
-        )
-        return response.model(models.CompanyAccount)
-
-    def get_company_commission(
-        self, hotel_id: str, company_id: str, *, from_: date, to: date
-    ) -> models.CompanyCommission:
-        """Get the commission of a company.
-
-        It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
-        account. 422 for more than 5,000 reservations.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first date
-        - `to`: The last date, included; at most 731 days later
-        """
-        response = self._transport.send(
-            Call(
-                "GET",
-                path("/v1/properties/{}/companies/{}/commission", hotel_id, company_id),
-                query={"from": from_, "to": to},
-            )
-        )
-        return response.model(models.CompanyCommission)
-
-    def get_company_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
-        """Get an entry of an account.
-
-        An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number))
-        )
-        return response.model(models.CompanyEntry)
-
-    def allocate_company_payment(
-        self,
-        hotel_id: str,
-        company_id: str,
-        entry_number: int,
-        body: models.CompanyPaymentAllocate,
-        *,
-        idempotency_key: str | None = None,
-    ) -> models.CompanyEntry:
-        """Settle invoices with the credit of a payment.
-
-        Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CompanyEntry)
-
-    def reverse_company_payment(
-        self,
-        hotel_id: str,
-        company_id: str,
-        entry_number: int,
-        body: models.CompanyEntryReverse,
-        *,
-        idempotency_key: str | None = None,
-    ) -> models.CompanyEntry:
-        """Reverse a payment or a write-off of a company.
-
-        For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
-        again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CompanyEntry)
-
-    def create_company_invoice(
-        self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None
-    ) -> models.Invoice:
-        """Invoice a company.
-
-        One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
-        `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
-        if it is `incomplete`, ask again.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/invoices", hotel_id, company_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Invoice)
-
-    def create_company_payment(
-        self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None
-    ) -> models.CompanyEntry:
-        """Record a payment of a company.
-
-        It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
-        the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
-        With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/payments", hotel_id, company_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CompanyEntry)
-
-    def create_company_settlement(
-        self,
-        hotel_id: str,
-        company_id: str,
-        body: models.CompanySettlementCreate,
-        *,
-        idempotency_key: str | None = None,
-    ) -> models.CompanyEntry:
-        """Settle reservations with a portal or an agent.
-
-        Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
-        the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
-        `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/settlements", hotel_id, company_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CompanyEntry)
-
-    def get_company_statement(
-        self, hotel_id: str, company_id: str, *, from_: date, to: date
-    ) -> models.CompanyStatement:
-        """Get the statement of a company.
-
-        The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first date
-        - `to`: The last date, included; at most 731 days later
-        """
-        response = self._transport.send(
-            Call(
-                "GET",
-                path("/v1/properties/{}/companies/{}/statement", hotel_id, company_id),
-                query={"from": from_, "to": to},
-            )
-        )
-        return response.model(models.CompanyStatement)
-
-    def create_company_write_off(
-        self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None
-    ) -> models.CompanyEntry:
-        """Write off an open item of a company.
-
-        A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
-        by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
-        sign-in.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/companies/{}/write-offs", hotel_id, company_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CompanyEntry)
-
-    def list_departures(
-        self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> Pages[models.HotelStayPage, models.HotelStay]:
-        """List the departures of a date.
-
-        The stays with this date of departure, one for each room. Early departures are included.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `date`: The hotel's local date
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/departures", hotel_id), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.HotelStayPage)
-
-    def list_deposits(
-        self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List unpaid deposits.
-
-        Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
-        the payment method `bank_transfer`. An overdue deposit cancels nothing.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `overdue`: Only those that were due before the hotel's business date
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/deposits", hotel_id), query={"overdue": overdue, "limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-    def get_emergency_list(self, hotel_id: str) -> bytes:
-        """Get the emergency list as PDF.
-
-        For working while the server is down: the guests in house, the next departures and the arrivals of the next three days, with
-        their rooms, phone numbers and balances, and the state of each room. Set the property's `emergency_list_time` to have it mailed
-        daily. With the numbers of many guests, it needs a recent sign-in.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/emergency-list.pdf", hotel_id)))
-        return response.content
-
-    def list_enquiries(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.EnquiryPage, models.Enquiry]:
-        """List the enquiries.
-
-        For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/properties/{hotel_id}/reservations`, its
-        `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the network with the most loses its oldest.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/enquiries", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.EnquiryPage)
-
-    def create_enquiry(
-        self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None
-    ) -> models.Enquiry:
-        """Send an enquiry.
-
-        Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
-        rooms, and the guest gets no mail until staff makes an offer. Only staff can read it afterwards. 409 `too-many-enquiries` while
-        the hotel has 10 from the IP address, 20 from the partner, 5 of those with this mailbox, or 20 from the network and no
-        address there has two more than this one.
-
-        Scope: `reservations:write`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/enquiries", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Enquiry)
-
-    def dismiss_enquiries(
-        self, hotel_id: str, body: models.EnquiryDismiss, *, idempotency_key: str | None = None
-    ) -> None:
-        """Dismiss enquiries.
-
-        For staff. Deletes them, and sends their guests no mail.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/enquiries/dismiss", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def get_enquiry(self, hotel_id: str, enquiry_id: str) -> models.Enquiry:
-        """Get an enquiry.
-
-        For staff. 404 once it is answered, dismissed or expired.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/enquiries/{}", hotel_id, enquiry_id)))
-        return response.model(models.Enquiry)
-
-    def export(self, hotel_id: str) -> str:
-        """Export a property.
-
-        One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
-
-        Scope: `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", hotel_id)))
-        return response.text
-
-    def export_invoices(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.InvoiceRecordPage, models.InvoiceRecord]:
-        """Export invoices.
-
-        With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
-        sign-in, and is in the security log.
-
-        Scope: `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/export/invoices", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.InvoiceRecordPage)
-
-    def import_invoice_records(
-        self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None
-    ) -> None:
-        """Import the invoices of an export.
-
-        For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
-        The body can have 16 MiB.
-
-        Scope: `imports:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/export/invoices", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def export_records(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.OriginalRecordPage, models.OriginalRecord]:
-        """Export records.
-
-        The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
-        order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
-        sign-in, and is in the security log.
-
-        Scope: `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/export/records", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.OriginalRecordPage)
-
-    def import_records(
-        self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None
-    ) -> models.OriginalRecordsResult:
-        """Import the records of an export.
-
-        For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
-        keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
-
-        A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
-        Records from a release with another archive version are refused: upgrade the older server first.
-
-        Scope: `imports:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/export/records", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.OriginalRecordsResult)
-
-    def export_reservations(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationRecordPage, models.ReservationRecord]:
-        """Export reservations.
-
-        All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
-        is in the security log.
-
-        Scope: `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/export/reservations", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationRecordPage)
-
-    def list_extras(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ExtraPage, models.Extra]:
-        """List the extras.
-
-        In the order in which guests see them.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/extras", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ExtraPage)
-
-    def create_extra(
-        self,
-        hotel_id: str,
-        body: models.ExtraCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Extra:
-        """Add an extra.
-
-        Its name must be new. A property has at most 20.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/extras", hotel_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Extra)
-
-    def delete_extra(self, hotel_id: str, extra_id: str, *, if_match: str | None = None) -> None:
-        """Remove an extra.
-
-        Reservations that have it keep it.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/extras/{}", hotel_id, extra_id), if_match=if_match))
-
-    def get_extra(self, hotel_id: str, extra_id: str) -> models.Extra:
-        """Get an extra.
-
-        The `ETag` is the version of the property.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/extras/{}", hotel_id, extra_id)))
-        return response.model(models.Extra)
-
-    def update_extra(
-        self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, if_match: str | None = None
-    ) -> models.Extra:
-        """Change an extra.
-
-        It keeps its id under another name. Reservations keep the price that they have booked.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/extras/{}", hotel_id, extra_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Extra)
-
-    def list_calendar_feeds(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.CalendarFeedPage, models.CalendarFeed]:
-        """List the portals' calendar feeds.
-
-        For managers.
-
-        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/feeds", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.CalendarFeedPage)
-
-    def add_calendar_feed(
-        self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None
-    ) -> models.CalendarFeed:
-        """Read a portal's calendar feed.
-
-        It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
-        return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
-
-        Scope: `feeds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/feeds", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.CalendarFeed)
-
-    def delete_calendar_feed(self, hotel_id: str, feed_id: str) -> None:
-        """Stop reading a calendar feed.
-
-        Its closures end. The reservations that were made of them stay.
-
-        Scope: `feeds:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/feeds/{}", hotel_id, feed_id)))
-
-    def dismiss_calendar_feed_tasks(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
-        """Dismiss the tasks of a calendar feed.
-
-        They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
-        their cause. No closure changes.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/feeds/{}/dismiss", hotel_id, feed_id),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def refresh_calendar_feed(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
-        """Fetch a calendar feed now.
-
-        The result is in the list of feeds within some seconds.
-
-        Scope: `feeds:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/feeds/{}/refresh", hotel_id, feed_id),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def create_closure_reservation(
-        self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Make a reservation of a closure.
-
-        It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
-        neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/feeds/{}/reservations", hotel_id, feed_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def list_folio_lines(
-        self,
-        hotel_id: str,
-        *,
-        from_: date | None = None,
-        to: date | None = None,
-        updated_since: datetime | None = None,
-        limit: int | None = None,
-    ) -> Pages[models.FolioLinePage, models.FolioLine]:
-        """List the folio lines of a property.
-
-        Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
-        changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `from_`: Only with this `date` or a later one
-        - `to`: Only with this `date` or an earlier one
-        - `updated_since`: Only if posted at or after this instant, or if its invoice has changed since
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/folio-lines", hotel_id),
-            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
-        )
-        return Pages(self._transport, call, models.FolioLinePage)
-
-    def list_guests(
-        self, hotel_id: str, *, q: str | None = None, in_register: bool | None = None, limit: int | None = None
-    ) -> Pages[models.GuestItemPage, models.GuestItem]:
-        """List or find guests.
-
-        Without `q`, all guests by name. A page of a search can be short and still have a next page.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `q`: The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national or international form, the email address, a booking number, or the room of a guest in house
-        - `in_register`: Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of records: only `exportPersonalData` and `erasePersonalData` take them
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/guests", hotel_id),
-            query={"q": q, "in_register": in_register, "limit": limit},
-        )
-        return Pages(self._transport, call, models.GuestItemPage)
-
-    def create_guest(
-        self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None
-    ) -> models.GuestRecord:
-        """Add a guest.
-
-        For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/guests", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.GuestRecord)
-
-    def get_guest(self, hotel_id: str, guest_id: str) -> models.GuestRecord:
-        """Get a guest.
-
-        The id of a record that was merged into another one returns that one, with its own `id`.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/guests/{}", hotel_id, guest_id)))
-        return response.model(models.GuestRecord)
-
-    def update_guest(
-        self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None
-    ) -> models.GuestRecord:
-        """Change a guest.
-
-        The guest's reservations keep their own contact details, to which their mails are sent.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match)
-        )
-        return response.model(models.GuestRecord)
-
-    def merge_guests(
-        self,
-        hotel_id: str,
-        guest_id: str,
-        body: models.GuestMerge,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.GuestRecord:
-        """Merge a duplicate into a guest.
-
-        The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
-        The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
-        has more than 200 reservations: merge the other way round.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/guests/{}/merge", hotel_id, guest_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.GuestRecord)
-
-    def list_guest_notes(
-        self, hotel_id: str, guest_id: str, *, limit: int | None = None
-    ) -> Pages[models.GuestNotePage, models.GuestNote]:
-        """List the notes about a guest.
-
-        The oldest first.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/guests/{}/notes", hotel_id, guest_id), query={"limit": limit})
-        return Pages(self._transport, call, models.GuestNotePage)
-
-    def create_guest_note(
-        self,
-        hotel_id: str,
-        guest_id: str,
-        body: models.NoteCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.GuestNote:
-        """Add a note about a guest.
-
-        Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/guests/{}/notes", hotel_id, guest_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.GuestNote)
-
-    def delete_guest_note(self, hotel_id: str, guest_id: str, note_id: str, *, if_match: str | None = None) -> None:
-        """Remove a note about a guest.
-
-        Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call("DELETE", path("/v1/properties/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match)
-        )
-
-    def list_guest_reservations(
-        self, hotel_id: str, guest_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List the reservations of a guest.
-
-        Those that the guest has made or has a room in, the latest check-out first.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/guests/{}/reservations", hotel_id, guest_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-    def list_in_house(
-        self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> Pages[models.HotelStayPage, models.HotelStay]:
-        """List the in-house guests of a date.
-
-        For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
-        have not arrived. For another date, the stays that include its night.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `date`: The hotel's local date
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/in-house", hotel_id), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.HotelStayPage)
-
-    def invite_staff(
-        self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
-    ) -> models.Invitation:
-        """Invite somebody to the staff of a property.
-
-        By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
-
-        Scope: `staff:write`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/invitations", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Invitation)
-
-    def revoke_invitation(self, hotel_id: str, email: str) -> None:
-        """Take back an invitation.
-
-        Without effect if there is none.
-
-        Scope: `staff:write`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/invitations/{}", hotel_id, email)))
-
-    def list_invoices(
-        self,
-        hotel_id: str,
-        *,
-        only_open: bool | None = None,
-        from_: date | None = None,
-        to: date | None = None,
-        updated_since: datetime | None = None,
-        limit: int | None = None,
-    ) -> Pages[models.InvoicePage, models.Invoice]:
-        """List the invoices of a property.
-
-        With their credit notes, the newest first; with `updated_since`, the latest change first.
-
-        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `only_open`: Only those with an open amount
-        - `from_`: Only if issued on or after this date
-        - `to`: Only if issued on or before this date
-        - `updated_since`: Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/invoices", hotel_id),
-            query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit},
-        )
-        return Pages(self._transport, call, models.InvoicePage)
-
-    def list_journal_entries(
-        self,
-        hotel_id: str,
-        *,
-        from_: date,
-        to: date,
-        preview: bool | None = None,
-        format: Literal["csv", "beancount", "datev"] | None = None,
-        limit: int | None = None,
-    ) -> Pages[models.JournalEntryPage, models.JournalEntry]:
-        """List the entries of the journal.
-
-        Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
-        instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `from_`: The first day
-        - `to`: The last day, included
-        - `preview`: Also the entries that the open day has so far. Not with `format`
-        - `format`: The format of a file. SDKs read only pages; they get the files in the archive
-        - `limit`: The maximum number of items of the page; 1,000 by default
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/journal", hotel_id),
-            query={"from": from_, "to": to, "preview": preview, "format": format, "limit": limit},
-        )
-        return Pages(self._transport, call, models.JournalEntryPage)
-
-    def list_ledger_balances(
-        self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None
-    ) -> Pages[models.LedgerBalancePage, models.LedgerBalance]:
-        """List the balances of a ledger.
-
-        A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `date`: The day at whose end the balances are taken; by default the open day so far
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/ledgers/{}", hotel_id, ledger), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.LedgerBalancePage)
-
-    def close_lost_period(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
-        """Close the lost period.
-
-        Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
-        for good. Without a lost period it changes nothing.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/lost-period/close", hotel_id),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def get_night_audit(self, hotel_id: str) -> models.NightAudit:
-        """Get the night audit.
-
-        A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
-        arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/night-audit", hotel_id)))
-        return response.model(models.NightAudit)
-
-    def list_options(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List open options.
-
-        The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
-        release its rooms.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/options", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-    def list_overdue_arrivals(
-        self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> Pages[models.HotelStayPage, models.HotelStay]:
-        """List overdue arrivals.
-
-        For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
-        staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `date`: The hotel's local date
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
-        return Pages(self._transport, call, models.HotelStayPage)
-
-    def list_payment_requests(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List unpaid payment links.
-
-        Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/payment-requests", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-    def list_photos(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.PropertyPhotoPage, models.PropertyPhoto]:
-        """List the photos of a property.
-
-        In their order, without those of other servers, which the property names itself.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/photos", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.PropertyPhotoPage)
-
-    def create_photo(
-        self, hotel_id: str, body: models.PropertyPhotoCreate, *, idempotency_key: str | None = None
-    ) -> models.PropertyPhoto:
-        """Add a photo to a property.
-
-        It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-        most 60 photos, with those of its room types. A file is not added twice for the same place.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/photos", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.PropertyPhoto)
-
-    def delete_photo(self, hotel_id: str, photo_id: str, *, if_match: str | None = None) -> None:
-        """Remove a photo.
-
-        Its files are deleted as well.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/photos/{}", hotel_id, photo_id), if_match=if_match))
-
-    def get_photo(self, hotel_id: str, photo_id: str) -> models.PropertyPhoto:
-        """Get a photo.
-
-        Its description and its size. The file is at `path`.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/photos/{}", hotel_id, photo_id)))
-        return response.model(models.PropertyPhoto)
-
-    def update_photo(
-        self, hotel_id: str, photo_id: str, body: models.PropertyPhotoUpdate, *, if_match: str | None = None
-    ) -> models.PropertyPhoto:
-        """Change a photo.
-
-        Its description, its room type, or its place among the photos of the property.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match)
-        )
-        return response.model(models.PropertyPhoto)
-
-    def list_promotion_codes(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.PromotionPage, models.Promotion]:
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.PromotionPage, models.Promotion]:
         """List the promotion codes.
 
         Including those that have expired.
@@ -3238,22 +4158,22 @@ class Properties(_Resource):
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/promotion-codes", hotel_id), query={"limit": limit})
+        call = Call("GET", path("/v1/hotels/{}/promotion-codes", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.PromotionPage)
 
-    def create_promotion_code(
+    def create(
         self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None
     ) -> models.Promotion:
         """Add a promotion code.
 
-        The code must be new, and is its id. A property has at most 100.
+        The code must be new, and is its id. A hotel has at most 100.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/promotion-codes", hotel_id),
+                path("/v1/hotels/{}/promotion-codes", hotel_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -3261,7 +4181,7 @@ class Properties(_Resource):
         )
         return response.model(models.Promotion)
 
-    def delete_promotion_code(self, hotel_id: str, promo_code: str, *, if_match: str | None = None) -> None:
+    def delete(self, hotel_id: str, promo_code: str, *, if_match: str | None = None) -> None:
         """Remove a promotion code.
 
         Reservations that have it keep their prices.
@@ -3269,20 +4189,20 @@ class Properties(_Resource):
         Scope: `hotel:write` or `hotel:manage`.
         """
         self._transport.send(
-            Call("DELETE", path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match)
+            Call("DELETE", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match)
         )
 
-    def get_promotion_code(self, hotel_id: str, promo_code: str) -> models.Promotion:
+    def get(self, hotel_id: str, promo_code: str) -> models.Promotion:
         """Get a promotion code.
 
-        The `ETag` is the version of the property.
+        The `ETag` is the version of the hotel.
 
         Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code)))
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code)))
         return response.model(models.Promotion)
 
-    def update_promotion_code(
+    def update(
         self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None
     ) -> models.Promotion:
         """Change a promotion code.
@@ -3292,62 +4212,276 @@ class Properties(_Resource):
         Scope: `hotel:write` or `hotel:manage`.
         """
         response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), body=body, if_match=if_match)
+        )
+        return response.model(models.Promotion)
+
+
+class RatePlans(_Resource):
+    """Operations on rate plans."""
+
+    def list(
+        self, hotel_id: str, room_type_id: str, *, limit: int | None = None
+    ) -> Pages[models.HotelRatePlanPage, models.HotelRatePlan]:
+        """List the rate plans of a room type.
+
+        Including those that are off sale.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit}
+        )
+        return Pages(self._transport, call, models.HotelRatePlanPage)
+
+    def create(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.HotelRatePlanCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRatePlan:
+        """Add a rate plan.
+
+        Its name must differ from those of the other rate plans of the room type that are on sale.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.HotelRatePlan)
+
+    def delete(self, hotel_id: str, room_type_id: str, rate_plan_id: str, *, if_match: str | None = None) -> None:
+        """Take a rate plan off sale.
+
+        Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        self._transport.send(
+            Call(
+                "DELETE",
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                if_match=if_match,
+            )
+        )
+
+    def get(self, hotel_id: str, room_type_id: str, rate_plan_id: str) -> models.HotelRatePlan:
+        """Get a rate plan.
+
+        The `ETag` is the version of the hotel.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
+        )
+        return response.model(models.HotelRatePlan)
+
+    def update(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        rate_plan_id: str,
+        body: models.HotelRatePlanUpdate,
+        *,
+        if_match: str | None = None,
+    ) -> models.HotelRatePlan:
+        """Change a rate plan.
+
+        It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
             Call(
                 "PATCH",
-                path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code),
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
                 body=body,
                 if_match=if_match,
             )
         )
-        return response.model(models.Promotion)
+        return response.model(models.HotelRatePlan)
 
-    def list_register(
-        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
-    ) -> Pages[models.RegisterEntryPage, models.RegisterEntry]:
-        """List the guest register.
 
-        The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
-        come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person. Numbers of
-        documents, and the addresses of many people, need a recent sign-in and are in the security log.
+class Refunds(_Resource):
+    """Operations on refunds."""
 
-        Scope: `desk:write` or `exports:read` or `hotel:manage`.
+    def list_receipts(
+        self, payment_id: str, *, limit: int | None = None
+    ) -> Pages[models.RefundReceiptPage, models.RefundReceipt]:
+        """List the refund receipts of a payment.
 
-        - `from_`: The first date of arrival
-        - `to`: The last date of arrival, included
-        - `limit`: The maximum number of items of the page.
+        A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
+        money of a refund later, another refund receipt reverses the first one.
+
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call(
-            "GET", path("/v1/properties/{}/register", hotel_id), query={"from": from_, "to": to, "limit": limit}
-        )
-        return Pages(self._transport, call, models.RegisterEntryPage)
+        call = Call("GET", path("/v1/payments/{}/refund-receipts", payment_id), query={"limit": limit})
+        return Pages(self._transport, call, models.RefundReceiptPage)
 
-    def get_performance_report(
+    def get_receipt(self, payment_id: str, number: str) -> bytes:
+        """Get a refund receipt as PDF.
+
+        The document that the guest got with the mail about the refund.
+
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/payments/{}/refund-receipts/{}/refund-receipt.pdf", payment_id, number))
+        )
+        return response.content
+
+    def create(
+        self,
+        payment_id: str,
+        body: models.RefundCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Refund:
+        """Refund a payment.
+
+        For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
+        `beyond_credit` or `line_numbers`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+        counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
+
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Refund)
+
+    def retry(
+        self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Refund:
+        """Retry a refund that failed.
+
+        For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
+        `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
+        payer's present credit: make a new refund of the credit then.
+
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Refund)
+
+    def settle(
+        self,
+        payment_id: str,
+        refund_id: str,
+        body: models.RefundSettle,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
+        """Settle a refund that failed.
+
+        For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
+        refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
+
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Payment)
+
+
+class Reports(_Resource):
+    """Operations on reports."""
+
+    def get_performance(
         self, hotel_id: str, *, from_: date, to: date
     ) -> Pages[models.PerformanceDayPage, models.PerformanceDay]:
         """Get occupancy and revenue by day.
 
-        At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
-        are names such as `rooms_sold`, unless `Accept-Language` names a language.
+        At most 732 days, past or future, on one page.
 
         Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
-        call = Call("GET", path("/v1/properties/{}/reports/performance", hotel_id), query={"from": from_, "to": to})
+        call = Call("GET", path("/v1/hotels/{}/reports/performance", hotel_id), query={"from": from_, "to": to})
         return Pages(self._transport, call, models.PerformanceDayPage)
 
-    def get_receivables_report(self, hotel_id: str) -> models.ReceivablesReport:
+    def get_performance_csv(self, hotel_id: str, *, from_: date, to: date) -> str:
+        """Get occupancy and revenue by day as CSV.
+
+        Its amounts have decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
+
+        Scope: `reports:read` or `books:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/performance.csv", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.text
+
+    def get_receivables(self, hotel_id: str) -> models.ReceivablesReport:
         """Get the open items of all companies.
 
         By the days since their invoices were due, for each company and in total.
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/reports/receivables", hotel_id)))
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reports/receivables", hotel_id)))
         return response.model(models.ReceivablesReport)
 
-    def get_summary_report(
+    def get_summary(self, hotel_id: str, *, from_: date, to: date) -> models.ReportSummary:
+        """Get the sums of a period.
+
+        Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
+        counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
+        rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
+
+        Scope: `reports:read` or `books:read` or `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/summary", hotel_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.ReportSummary)
+
+    def get_summary_csv(
         self,
         hotel_id: str,
         *,
@@ -3355,30 +4489,27 @@ class Properties(_Resource):
         to: date,
         table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"]
         | None = None,
-    ) -> models.ReportSummary:
-        """Get the sums of a period.
+    ) -> str:
+        """Get the sums of a period as CSV.
 
-        Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
-        counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
-        rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
-        With `Accept: text/csv` it is the one table that `table` names.
+        One table of the summary report.
 
         Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
-        - `table`: The table of the CSV file. The default is `overview`
+        - `table`: The table. The default is `overview`
         """
         response = self._transport.send(
             Call(
                 "GET",
-                path("/v1/properties/{}/reports/summary", hotel_id),
+                path("/v1/hotels/{}/reports/summary.csv", hotel_id),
                 query={"from": from_, "to": to, "table": table},
             )
         )
-        return response.model(models.ReportSummary)
+        return response.text
 
-    def get_report_document(self, hotel_id: str, *, from_: date, to: date) -> bytes:
+    def get_document(self, hotel_id: str, *, from_: date, to: date) -> bytes:
         """Get the report of a period as PDF.
 
         The figures of the summary report, for printing.
@@ -3389,11 +4520,111 @@ class Properties(_Resource):
         - `to`: The last night, included
         """
         response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to})
+            Call("GET", path("/v1/hotels/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to})
         )
         return response.content
 
-    def list_reservations(
+
+class ReservationMessages(_Resource):
+    """Operations on reservation messages."""
+
+    def create(
+        self,
+        reservation_id: str,
+        body: models.ReservationMessageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationMessage:
+        """Write to a guest.
+
+        Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the reservation lists it
+        with its status. A reservation has at most 40 messages. Within 24 hours, a person can write to 20 addresses, and to 100 after a
+        recent sign-in. All callers of a hotel together can write to 100, plus two for each room. Beyond that the answer is 429.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/messages", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ReservationMessage)
+
+    def get(self, reservation_id: str, message_id: str) -> models.ReservationMessage:
+        """Get a message to a guest.
+
+        For staff. Its `status` says whether the mail server has accepted it.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/messages/{}", reservation_id, message_id))
+        )
+        return response.model(models.ReservationMessage)
+
+
+class ReservationNotes(_Resource):
+    """Operations on reservation notes."""
+
+    def list(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationNotePage, models.ReservationNote]:
+        """List the notes of a reservation.
+
+        For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/reservations/{}/notes", reservation_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReservationNotePage)
+
+    def create(
+        self,
+        reservation_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationNote:
+        """Add a note to a reservation.
+
+        For colleagues: guests do not see it. A reservation has at most 100 notes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/notes", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ReservationNote)
+
+    def get(self, reservation_id: str, note_id: str) -> models.ReservationNote:
+        """Get a note of a reservation.
+
+        For staff.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/reservations/{}/notes/{}", reservation_id, note_id)))
+        return response.model(models.ReservationNote)
+
+
+class Reservations(_Resource):
+    """Operations on reservations."""
+
+    def list_for_hotel(
         self,
         hotel_id: str,
         *,
@@ -3406,12 +4637,12 @@ class Properties(_Resource):
         source: str | None = None,
         company_id: str | None = None,
         block_id: str | None = None,
+        updated_since: datetime | None = None,
         limit: int | None = None,
     ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List the reservations of a property.
+        """List the reservations of a hotel.
 
-        All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. With
-        `Accept: text/csv` it is one file with all that match, and a row for each.
+        All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -3422,11 +4653,12 @@ class Properties(_Resource):
         - `source`: Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
         - `company_id`: Only of this company
         - `block_id`: Only pick-ups of this block
+        - `updated_since`: Only if changed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
             "GET",
-            path("/v1/properties/{}/reservations", hotel_id),
+            path("/v1/hotels/{}/reservations", hotel_id),
             query={
                 "date_type": date_type,
                 "from": from_,
@@ -3435,6 +4667,7 @@ class Properties(_Resource):
                 "source": source,
                 "company_id": company_id,
                 "block_id": block_id,
+                "updated_since": updated_since,
                 "limit": limit,
             },
         )
@@ -3457,14 +4690,59 @@ class Properties(_Resource):
         response = self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/reservations", hotel_id),
+                path("/v1/hotels/{}/reservations", hotel_id),
                 body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.Reservation)
 
-    def import_reservations(
+    def get_csv_for_hotel(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+    ) -> str:
+        """Get the reservations of a hotel as CSV.
+
+        One file with all items of `listHotelReservations`, and a row for each.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date_type`: The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        - `from_`: The first date
+        - `to`: The last date, included
+        - `status`: Only with this status
+        - `source`: Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        - `company_id`: Only of this company
+        - `block_id`: Only pick-ups of this block
+        """
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/reservations.csv", hotel_id),
+                query={
+                    "date_type": date_type,
+                    "from": from_,
+                    "to": to,
+                    "status": status,
+                    "source": source,
+                    "company_id": company_id,
+                    "block_id": block_id,
+                },
+            )
+        )
+        return response.text
+
+    def import_all(
         self,
         hotel_id: str,
         body: models.ReservationImport,
@@ -3490,637 +4768,13 @@ class Properties(_Resource):
         response = self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/reservations/import", hotel_id),
+                path("/v1/hotels/{}/reservations/import", hotel_id),
                 body=body,
                 query={"dry_run": dry_run},
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.ReservationImportResult)
-
-    def list_room_types(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.PropertyRoomTypePage, models.PropertyRoomType]:
-        """List the room types.
-
-        Including those that are off sale.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/properties/{}/room-types", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.PropertyRoomTypePage)
-
-    def create_room_type(
-        self,
-        hotel_id: str,
-        body: models.PropertyRoomTypeCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.PropertyRoomType:
-        """Add a room type.
-
-        With its rate plans. The `ETag` is the version of the property.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/room-types", hotel_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.PropertyRoomType)
-
-    def get_room_type(self, hotel_id: str, room_type_id: str) -> models.PropertyRoomType:
-        """Get a room type.
-
-        With its rate plans. The `ETag` is the version of the property.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/room-types/{}", hotel_id, room_type_id)))
-        return response.model(models.PropertyRoomType)
-
-    def update_room_type(
-        self, hotel_id: str, room_type_id: str, body: models.PropertyRoomTypeUpdate, *, if_match: str | None = None
-    ) -> models.PropertyRoomType:
-        """Change a room type.
-
-        A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match)
-        )
-        return response.model(models.PropertyRoomType)
-
-    def get_calendar(
-        self, hotel_id: str, room_type_id: str, *, from_: date, to: date
-    ) -> Pages[models.CalendarNightPage, models.CalendarNight]:
-        """Get the calendar of a room type.
-
-        One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
-
-        Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first night
-        - `to`: The last night, included
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/room-types/{}/calendar", hotel_id, room_type_id),
-            query={"from": from_, "to": to},
-        )
-        return Pages(self._transport, call, models.CalendarNightPage)
-
-    def set_calendar(self, hotel_id: str, room_type_id: str, body: models.CalendarUpdate) -> None:
-        """Set rates, inventory or restrictions for a range of nights.
-
-        Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
-
-        Scope: `rates:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call("PUT", path("/v1/properties/{}/room-types/{}/calendar", hotel_id, room_type_id), body=body)
-        )
-
-    def list_rate_plans(
-        self, hotel_id: str, room_type_id: str, *, limit: int | None = None
-    ) -> Pages[models.PropertyRatePlanPage, models.PropertyRatePlan]:
-        """List the rate plans of a room type.
-
-        Including those that are off sale.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call(
-            "GET", path("/v1/properties/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit}
-        )
-        return Pages(self._transport, call, models.PropertyRatePlanPage)
-
-    def create_rate_plan(
-        self,
-        hotel_id: str,
-        room_type_id: str,
-        body: models.PropertyRatePlanCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.PropertyRatePlan:
-        """Add a rate plan.
-
-        Its name must differ from those of the other rate plans of the room type that are on sale.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/room-types/{}/rate-plans", hotel_id, room_type_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.PropertyRatePlan)
-
-    def delete_rate_plan(
-        self, hotel_id: str, room_type_id: str, rate_plan_id: str, *, if_match: str | None = None
-    ) -> None:
-        """Take a rate plan off sale.
-
-        Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "DELETE",
-                path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
-                if_match=if_match,
-            )
-        )
-
-    def get_rate_plan(self, hotel_id: str, room_type_id: str, rate_plan_id: str) -> models.PropertyRatePlan:
-        """Get a rate plan.
-
-        The `ETag` is the version of the property.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
-        )
-        return response.model(models.PropertyRatePlan)
-
-    def update_rate_plan(
-        self,
-        hotel_id: str,
-        room_type_id: str,
-        rate_plan_id: str,
-        body: models.PropertyRatePlanUpdate,
-        *,
-        if_match: str | None = None,
-    ) -> models.PropertyRatePlan:
-        """Change a rate plan.
-
-        It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "PATCH",
-                path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
-                body=body,
-                if_match=if_match,
-            )
-        )
-        return response.model(models.PropertyRatePlan)
-
-    def list_rooms(
-        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
-    ) -> Pages[models.RoomPage, models.Room]:
-        """List the rooms.
-
-        By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-        staff can read it.
-
-        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-
-        - `updated_since`: Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call(
-            "GET", path("/v1/properties/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit}
-        )
-        return Pages(self._transport, call, models.RoomPage)
-
-    def create_room(self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None) -> models.Room:
-        """Add a room.
-
-        Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/rooms", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Room)
-
-    def delete_room(self, hotel_id: str, room_id: str, *, if_match: str | None = None) -> None:
-        """Remove a room.
-
-        Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/rooms/{}", hotel_id, room_id), if_match=if_match))
-
-    def get_room(self, hotel_id: str, room_id: str) -> models.Room:
-        """Get a room.
-
-        Returns a numbered room with its condition and its periods out of order.
-
-        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/rooms/{}", hotel_id, room_id)))
-        return response.model(models.Room)
-
-    def update_room(
-        self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
-    ) -> models.Room:
-        """Change a room.
-
-        Its type can change under the same conditions under which it can be removed.
-
-        Scope: `hotel:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Room)
-
-    def get_room_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
-        """Get the address of a room's calendar feed.
-
-        It has the nights on which the room is taken. Keep it secret: it needs no access token.
-
-        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/rooms/{}/calendar-link", hotel_id, room_id))
-        )
-        return response.model(models.RoomCalendarLink)
-
-    def replace_room_calendar_link(
-        self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None
-    ) -> models.RoomCalendarLink:
-        """Replace the address of a room's calendar feed.
-
-        The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
-
-        Scope: `feeds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/rooms/{}/calendar-link", hotel_id, room_id),
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.RoomCalendarLink)
-
-    def get_room_calendar(
-        self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None
-    ) -> str:
-        """Get a room's calendar feed.
-
-        iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
-        its type is closed or sold out. It has no data about guests.
-
-        - `key`: The secret in the address of the feed
-        - `feed_id`: The feed of the portal that reads it, as in that feed's `calendar_url`
-        """
-        response = self._transport.send(
-            Call(
-                "GET",
-                path("/v1/properties/{}/rooms/{}/calendar.ics", hotel_id, room_id),
-                query={"key": key, "feed_id": feed_id},
-            )
-        )
-        return response.text
-
-    def set_room_condition(
-        self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None
-    ) -> models.Room:
-        """Set the condition of a room.
-
-        For housekeepers, receptionists and managers.
-
-        Scope: `rooms:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PUT", path("/v1/properties/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Room)
-
-    def create_room_outage(
-        self,
-        hotel_id: str,
-        room_id: str,
-        body: models.RoomOutageCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Room:
-        """Take a room out of order.
-
-        Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
-        and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a stay,
-        while its type has a free room: move them first. The response is the room, whose `outages` have the period; its first night identifies it.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/rooms/{}/outages", hotel_id, room_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Room)
-
-    def end_room_outage(
-        self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None
-    ) -> models.Room:
-        """Return a room to service.
-
-        Nights that are over stay out of order. Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "DELETE",
-                path("/v1/properties/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night),
-                if_match=if_match,
-            )
-        )
-        return response.model(models.Room)
-
-    def list_sales(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.SalePage, models.Sale]:
-        """List the sales without a booking.
-
-        The latest first, including those that were reversed.
-
-        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/sales", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.SalePage)
-
-    def create_sale(self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None) -> models.Sale:
-        """Record a sale without a booking.
-
-        It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
-        goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/sales", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Sale)
-
-    def get_sale(self, hotel_id: str, sale_number: int) -> models.Sale:
-        """Get a sale without a booking.
-
-        With its lines and taxes, from which a till can print a receipt.
-
-        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/sales/{}", hotel_id, sale_number)))
-        return response.model(models.Sale)
-
-    def reverse_sale(
-        self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None
-    ) -> models.Sale:
-        """Reverse a sale without a booking.
-
-        Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
-        nothing.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/sales/{}/reverse", hotel_id, sale_number),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Sale)
-
-    def list_security_entries(
-        self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None
-    ) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
-        """Get the security log of a property.
-
-        The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
-        has the names of the actors.
-
-        Scope: `staff:read` or `staff:write`.
-
-        - `kind`: Only entries of this kind
-        - `actor`: Only actions of this user, OAuth client or service
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/security-log", hotel_id),
-            query={"kind": kind, "actor": actor, "limit": limit},
-        )
-        return Pages(self._transport, call, models.SecurityEntryPage)
-
-    def get_staff(self, hotel_id: str) -> models.Staff:
-        """Get the staff of a property.
-
-        For managers of the property and administrators.
-
-        Scope: `staff:read` or `staff:write`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/staff", hotel_id)))
-        return response.model(models.Staff)
-
-    def remove_staff_member(self, hotel_id: str, user_id: str) -> None:
-        """Remove a member of staff.
-
-        The user is signed out. Nobody can remove themselves: 409 `own-role`.
-
-        Scope: `staff:write`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/staff/{}", hotel_id, user_id)))
-
-    def update_staff_member(self, hotel_id: str, user_id: str, body: models.StaffMemberUpdate) -> None:
-        """Change the role of a member of staff.
-
-        The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
-
-        Scope: `staff:write`.
-        """
-        self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", hotel_id, user_id), body=body))
-
-    def set_staff_name(self, hotel_id: str, user_id: str, body: models.StaffNameCreate) -> None:
-        """Set the name of a colleague.
-
-        All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
-        and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
-        A name that a colleague has gets a number, as in `Ada King(2)`.
-
-        Scope: `staff:write`.
-        """
-        self._transport.send(Call("PUT", path("/v1/properties/{}/staff/{}/name", hotel_id, user_id), body=body))
-
-    def list_stays(
-        self,
-        hotel_id: str,
-        *,
-        status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None,
-        room_number: str | None = None,
-        date: date | None = None,
-        limit: int | None = None,
-    ) -> Pages[models.HotelStayPage, models.HotelStay]:
-        """List stays by status and room.
-
-        One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
-        `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
-
-        Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `status`: The status; by default `in_house`
-        - `room_number`: Only in the room with this number on its door. Case is ignored.
-        - `date`: The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default, all that are in house are listed, and for other statuses the hotel's business date counts.
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call(
-            "GET",
-            path("/v1/properties/{}/stays", hotel_id),
-            query={"status": status, "room_number": room_number, "date": date, "limit": limit},
-        )
-        return Pages(self._transport, call, models.HotelStayPage)
-
-    def remove_stripe_account(self, hotel_id: str) -> None:
-        """Remove a hotel's Stripe account.
-
-        New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
-
-        Scope: `bank_details:write`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/properties/{}/stripe-account", hotel_id)))
-
-    def get_stripe_account(self, hotel_id: str) -> models.StripeAccounts:
-        """Get a hotel's Stripe account.
-
-        With the address of its webhook and the state of its reconciliation. Secrets are never returned.
-
-        Scope: `bank_details:write`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/stripe-account", hotel_id)))
-        return response.model(models.StripeAccounts)
-
-    def set_stripe_account(self, hotel_id: str, body: models.StripeAccountUpdate) -> models.StripeAccounts:
-        """Set a hotel's Stripe account.
-
-        New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
-        the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
-        the response, and send its `webhook_secret` alone.
-
-        Scope: `bank_details:write`.
-        """
-        response = self._transport.send(Call("PUT", path("/v1/properties/{}/stripe-account", hotel_id), body=body))
-        return response.model(models.StripeAccounts)
-
-    def review_surge(self, hotel_id: str, body: models.SurgeReview, *, idempotency_key: str | None = None) -> None:
-        """Review a surge of reservations.
-
-        Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
-        `reinstateReservation` takes it back. Reservations that are not in that list, for example because they were paid since, stay as they are.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/surge/review", hotel_id),
-                body=body,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
-        """Get the tape chart.
-
-        The confirmed stays of at most 62 nights, in their rooms, and those of open options.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `from_`: The first night
-        - `to`: The last night, included
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
-        )
-        return response.model(models.TapeChart)
-
-    def get_tax_change(self, hotel_id: str) -> models.TaxChange:
-        """Get the progress of a change of taxes.
-
-        After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
-
-        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(Call("GET", path("/v1/properties/{}/tax-change", hotel_id)))
-        return response.model(models.TaxChange)
-
-    def get_trial_balance(self, hotel_id: str, *, date: date | None = None) -> models.TrialBalance:
-        """Get the trial balance.
-
-        Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
-        are the prepayments by their rate of VAT.
-
-        Scope: `books:read` or `hotel:manage`.
-
-        - `date`: The day at whose end the balances are taken; by default the open day so far
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/properties/{}/trial-balance", hotel_id), query={"date": date})
-        )
-        return response.model(models.TrialBalance)
-
-    def list_uninvoiced_reservations(
-        self, hotel_id: str, *, limit: int | None = None
-    ) -> Pages[models.ReservationPage, models.Reservation]:
-        """List reservations without an invoice.
-
-        Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
-        before the property was moved to this server, those of erased guests, and those whose invoice would have lacked the
-        property's `vat_id` or a required address. The oldest come first. Call `createInvoice` for each
-        payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page.
-        """
-        call = Call("GET", path("/v1/properties/{}/uninvoiced-reservations", hotel_id), query={"limit": limit})
-        return Pages(self._transport, call, models.ReservationPage)
-
-
-class Reservations(_Resource):
-    """Operations on `reservations`."""
 
     def list(
         self,
@@ -4217,21 +4871,6 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def get_bill(self, reservation_id: str, *, payer: str | None = None) -> bytes:
-        """Get the bill as PDF.
-
-        One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is marked as no tax
-        document, takes no invoice number, and is also available while invoices are turned off. A hold has none.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `payer`: `booker`, which is the default. For staff also `guest-` with the id of a stay, or the id of a company
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer})
-        )
-        return response.content
-
     def get_calendar(self, reservation_id: str, *, key: str | None = None) -> str:
         """Get the stay as a calendar file.
 
@@ -4258,7 +4897,7 @@ class Reservations(_Resource):
 
         A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
         `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
-        everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
+        everything is refunded unless it sets a `fee`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
         `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
         people need a recent sign-in if money is refunded.
 
@@ -4323,140 +4962,6 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def charge_saved_card(
-        self,
-        reservation_id: str,
-        body: models.SavedCardCharge | None = None,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Charge the saved card.
-
-        After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
-        reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
-
-        The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
-        property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
-        in the security log.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/charge", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
-        """Undo a check-in.
-
-        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def check_in(
-        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Check a guest in.
-
-        Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
-        `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/check-in", reservation_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
-        """Undo a check-out.
-
-        Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
-        again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def check_out(
-        self,
-        reservation_id: str,
-        body: models.ReservationCheckOut | None = None,
-        *,
-        dry_run: bool | None = None,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Check a guest out.
-
-        Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
-        with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
-        at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-        out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
-        the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
-
-        Scope: `desk:write` or `hotel:manage`.
-
-        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/check-out", reservation_id),
-                body=body,
-                query={"dry_run": dry_run},
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def remove_company(self, reservation_id: str, *, if_match: str | None = None) -> None:
-        """Remove the company of a reservation.
-
-        The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
-        invoice for the reservation: cancel that first, or set `pays` to `nothing`.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match))
-
-    def set_company(
-        self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Set the company of a reservation.
-
-        For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
-        as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
-        replace a company that has a valid invoice for the reservation.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
     def confirm(
         self,
         reservation_id: str,
@@ -4502,80 +5007,24 @@ class Reservations(_Resource):
         )
         return response.content
 
-    def correct_external_amount(
+    def extend_deposit(
         self,
         reservation_id: str,
-        body: models.ExternalAmountCorrect,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Folio:
-        """Correct an amount of a portal or a former system.
-
-        Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
-        or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
-        refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
-        Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/correct-external-amount", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Folio)
-
-    def explain_refund(
-        self,
-        reservation_id: str,
-        body: models.RefundExplain,
+        body: models.DepositExtend,
         *,
         if_match: str | None = None,
         idempotency_key: str | None = None,
     ) -> models.Reservation:
-        """Explain a refund.
+        """Extend the time to pay a deposit.
 
-        A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
-        makes it a discount, or confirms that it is due again. Repeating it changes nothing.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/explain-refund", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def extend_deadline(
-        self,
-        reservation_id: str,
-        body: models.ReservationExtendDeadline,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Extend an option or the time to pay a deposit.
-
-        Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-        409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
-        date, which sends no mail.
+        Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
 
         Scope: `desk:write` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
                 "POST",
-                path("/v1/reservations/{}/extend-deadline", reservation_id),
+                path("/v1/reservations/{}/extend-deposit", reservation_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -4583,150 +5032,31 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def get_folio(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
-        """Get the folio of a reservation.
-
-        Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-        guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-
-        - `key`: The key of the secret link in the guest's mail, for callers without an access token
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key})
-        )
-        return response.model(models.Folio)
-
-    def create_folio_line(
+    def extend_option(
         self,
         reservation_id: str,
-        body: models.FolioLineCreate,
+        body: models.OptionExtend,
         *,
         if_match: str | None = None,
         idempotency_key: str | None = None,
-    ) -> models.FolioLine:
-        """Post a line to a folio.
+    ) -> models.Reservation:
+        """Extend an option.
 
-        A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
-        `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
-        `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs `refunds:write`. A `reference` that you have used with other
-        content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
+        Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
+        409 `wrong-status` once it is accepted, released or expired.
 
-        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
                 "POST",
-                path("/v1/reservations/{}/folio/lines", reservation_id),
+                path("/v1/reservations/{}/extend-option", reservation_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
-        return response.model(models.FolioLine)
-
-    def reverse_folio_line(
-        self,
-        reservation_id: str,
-        line_number: int,
-        body: models.FolioLineReverse | None = None,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.FolioLine:
-        """Reverse a line of a folio.
-
-        Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
-        `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
-        Repeating it changes nothing. `If-Match` and `ETag` have the version
-        of the reservation.
-
-        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.FolioLine)
-
-    def split_folio_line(
-        self,
-        reservation_id: str,
-        line_number: int,
-        body: models.FolioLineSplit,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Folio:
-        """Split a charge.
-
-        An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
-        an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
-        discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
-        and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
-        the version of the reservation.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Folio)
-
-    def move_folio_lines(
-        self,
-        reservation_id: str,
-        body: models.FolioLinesMove,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Folio:
-        """Move charges to another payer.
-
-        Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. Discounts go with
-        their charges. A payer who has paid
-        for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
-        is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/folio/move-lines", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Folio)
-
-    def set_folio_routing(
-        self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None
-    ) -> models.Folio:
-        """Set the payers of new charges.
-
-        For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
-        `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Folio)
+        return response.model(models.Reservation)
 
     def list_history(
         self, reservation_id: str, *, limit: int | None = None
@@ -4741,47 +5071,6 @@ class Reservations(_Resource):
         """
         call = Call("GET", path("/v1/reservations/{}/history", reservation_id), query={"limit": limit})
         return Pages(self._transport, call, models.HistoryEntryPage)
-
-    def list_invoices(
-        self, reservation_id: str, *, limit: int | None = None
-    ) -> Pages[models.InvoicePage, models.Invoice]:
-        """List the invoices of a reservation.
-
-        With their credit notes, in the order of their issue.
-
-        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-
-        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
-        """
-        call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id), query={"limit": limit})
-        return Pages(self._transport, call, models.InvoicePage)
-
-    def create_invoice(
-        self,
-        reservation_id: str,
-        body: models.InvoiceCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Invoice:
-        """Issue an invoice.
-
-        It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
-        card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
-        credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/invoices", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Invoice)
 
     def revoke_links(self, reservation_id: str, *, if_match: str | None = None) -> None:
         """Turn off the guest's links.
@@ -4813,147 +5102,10 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def create_message(
-        self,
-        reservation_id: str,
-        body: models.ReservationMessageCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.ReservationMessage:
-        """Write to a guest.
-
-        Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the reservation lists it
-        with its status. A reservation has at most 40 messages. Within 24 hours, a person can write to 20 addresses, and to 100 after a
-        recent sign-in. All callers of a property together can write to 100, plus two for each room. Beyond that the answer is 429.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/messages", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ReservationMessage)
-
-    def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
-        """Undo a no-show.
-
-        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
-        taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def no_show(
-        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Mark a reservation as a no-show.
-
-        For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
-        releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/no-show", reservation_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def create_note(
-        self,
-        reservation_id: str,
-        body: models.NoteCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.ReservationNote:
-        """Add a note to a reservation.
-
-        For colleagues: guests do not see it. A reservation has at most 100 notes.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/notes", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ReservationNote)
-
-    def send_payment_link(
-        self,
-        reservation_id: str,
-        body: models.PaymentLinkCreate | None = None,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Mail the guest a payment link.
-
-        At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
-        payment is open.
-
-        Scope: `billing:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/payment-link", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def remove_portal(self, reservation_id: str, *, if_match: str | None = None) -> None:
-        """Remove the portal of a reservation.
-
-        Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
-        was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match))
-
-    def set_portal(
-        self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Set the portal of a reservation.
-
-        Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
-        and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
-        reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
     def reinstate(
         self,
         reservation_id: str,
-        body: models.ReservationReinstate | None = None,
+        body: models.CorrectionReason | None = None,
         *,
         if_match: str | None = None,
         idempotency_key: str | None = None,
@@ -4964,7 +5116,7 @@ class Reservations(_Resource):
         apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
         is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
         the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
-        Repeating it changes nothing.
+        The `reason` is kept as a note for staff. Repeating it changes nothing.
 
         Scope: `desk:write` or `hotel:manage`.
         """
@@ -4979,7 +5131,22 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def get_review_of_stay(self, reservation_id: str) -> models.Review:
+
+class Reviews(_Resource):
+    """Operations on reviews."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReviewPage, models.Review]:
+        """List the reviews of a hotel.
+
+        Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then it is the rating
+        with which the hotel was imported.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/reviews", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.ReviewPage)
+
+    def get_for_reservation(self, reservation_id: str) -> models.Review:
         """Get the review of a stay.
 
         The response says whether it is published. 404 if the stay has no review; a new one can take a second to appear.
@@ -4989,7 +5156,9 @@ class Reservations(_Resource):
         response = self._transport.send(Call("GET", path("/v1/reservations/{}/review", reservation_id)))
         return response.model(models.Review)
 
-    def review_stay(self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None) -> None:
+    def set_for_reservation(
+        self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None
+    ) -> None:
         """Review a stay.
 
         Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
@@ -5000,311 +5169,6 @@ class Reservations(_Resource):
         self._transport.send(
             Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)
         )
-
-    def send_keys(
-        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> None:
-        """Send a guest the keys.
-
-        Mails the property's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
-        arrival, once the stay is paid or guaranteed. Until then the night audit has the task `keys_withheld` on the day of arrival. 422 if
-        the property has no such text, or the guest has no address.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/send-keys", reservation_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-
-    def add_stays(
-        self,
-        reservation_id: str,
-        body: models.ReservationStaysCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Add rooms.
-
-        For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
-        of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
-        rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
-        unless `If-Match` has the present version.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/stays", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def cancel_stay(
-        self,
-        reservation_id: str,
-        stay_id: str,
-        body: models.StayCancel | None = None,
-        *,
-        dry_run: bool | None = None,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Cancel one room.
-
-        The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
-        the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
-        reservation. Repeating it changes nothing.
-
-        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-
-        - `dry_run`: If true, nothing changes: the response shows the cost
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
-                body=body,
-                query={"dry_run": dry_run},
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def undo_stay_check_in(
-        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Undo the check-in of one room.
-
-        Like `undoCheckIn`: the room is expected again.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def check_in_stay(
-        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Check one room in.
-
-        Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def undo_stay_check_out(
-        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Undo the check-out of one room.
-
-        Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
-        such as a discount.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def check_out_stay(
-        self,
-        reservation_id: str,
-        stay_id: str,
-        body: models.ReservationCheckOut | None = None,
-        *,
-        dry_run: bool | None = None,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Reservation:
-        """Check one room out.
-
-        Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
-        its own cancellation policy.
-
-        Scope: `desk:write` or `hotel:manage`.
-
-        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id),
-                body=body,
-                query={"dry_run": dry_run},
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def undo_stay_no_show(
-        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Undo the no-show of one room.
-
-        Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
-        a discount.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def no_show_stay(
-        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Mark one room as a no-show.
-
-        Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def get_registration(self, reservation_id: str, stay_id: str) -> models.RegistrationForm:
-        """Get the registration form of a stay.
-
-        404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
-        reservation. Without a recent sign-in, a person gets masked numbers of documents.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id))
-        )
-        return response.model(models.RegistrationForm)
-
-    def set_registration(
-        self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None
-    ) -> models.RegistrationForm:
-        """Fill in the registration form of a stay.
-
-        Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
-        room is checked in, and staff also later.
-
-        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "PUT",
-                path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id),
-                body=body,
-                if_match=if_match,
-            )
-        )
-        return response.model(models.RegistrationForm)
-
-    def unlock_room(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
-        """Unlock the room of a stay.
-
-        Before check-in. The stay gets its room automatically again, and an upgrade ends.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
-        )
-        return response.model(models.Reservation)
-
-    def assign_room(
-        self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None
-    ) -> models.Reservation:
-        """Put a stay into a room.
-
-        The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
-        `sold-out` if the room type of an upgrade has no room left.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match
-            )
-        )
-        return response.model(models.Reservation)
-
-    def waive_fees(
-        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
-    ) -> models.Reservation:
-        """Waive unpaid fees.
-
-        The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/waive-fees", reservation_id),
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.Reservation)
-
-    def create_write_off(
-        self,
-        reservation_id: str,
-        body: models.WriteOffCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.FolioLine:
-        """Write off a balance.
-
-        Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
-        comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
-        People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
-
-        Scope: `refunds:write` or `hotel:manage`.
-        """
-        response = self._transport.send(
-            Call(
-                "POST",
-                path("/v1/reservations/{}/write-offs", reservation_id),
-                body=body,
-                if_match=if_match,
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.FolioLine)
-
-
-class Reviews(_Resource):
-    """Operations on `reviews`."""
 
     def list_pending(self, *, limit: int | None = None) -> Pages[models.ReviewPage, models.Review]:
         """List the reviews that wait for a decision.
@@ -5368,8 +5232,400 @@ class Reviews(_Resource):
         return response.model(models.Review)
 
 
+class RoomTypes(_Resource):
+    """Operations on room types."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.HotelRoomTypePage, models.HotelRoomType]:
+        """List the room types.
+
+        Including those that are off sale.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/hotels/{}/room-types", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.HotelRoomTypePage)
+
+    def create(
+        self,
+        hotel_id: str,
+        body: models.HotelRoomTypeCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRoomType:
+        """Add a room type.
+
+        With its rate plans. The `ETag` is the version of the hotel.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.HotelRoomType)
+
+    def get(self, hotel_id: str, room_type_id: str) -> models.HotelRoomType:
+        """Get a room type.
+
+        With its rate plans. The `ETag` is the version of the hotel.
+
+        Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id)))
+        return response.model(models.HotelRoomType)
+
+    def update(
+        self, hotel_id: str, room_type_id: str, body: models.HotelRoomTypeUpdate, *, if_match: str | None = None
+    ) -> models.HotelRoomType:
+        """Change a room type.
+
+        A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match)
+        )
+        return response.model(models.HotelRoomType)
+
+
+class Rooms(_Resource):
+    """Operations on rooms."""
+
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.RoomPage, models.Room]:
+        """List the rooms.
+
+        By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
+        staff can read it.
+
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `updated_since`: Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET", path("/v1/hotels/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
+        return Pages(self._transport, call, models.RoomPage)
+
+    def create(self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None) -> models.Room:
+        """Add a room.
+
+        Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/rooms", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Room)
+
+    def delete(self, hotel_id: str, room_id: str, *, if_match: str | None = None) -> None:
+        """Remove a room.
+
+        Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), if_match=if_match))
+
+    def get(self, hotel_id: str, room_id: str) -> models.Room:
+        """Get a room.
+
+        Returns a numbered room with its condition and its periods out of order.
+
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id)))
+        return response.model(models.Room)
+
+    def update(
+        self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
+    ) -> models.Room:
+        """Change a room.
+
+        Its type can change under the same conditions under which it can be removed.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Room)
+
+    def get_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
+        """Get the address of a room's calendar feed.
+
+        It has the nights on which the room is taken. Keep it secret: it needs no access token.
+
+        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id)))
+        return response.model(models.RoomCalendarLink)
+
+    def replace_calendar_link(
+        self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None
+    ) -> models.RoomCalendarLink:
+        """Replace the address of a room's calendar feed.
+
+        The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
+
+        Scope: `feeds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.RoomCalendarLink)
+
+    def get_calendar(self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None) -> str:
+        """Get a room's calendar feed.
+
+        iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
+        its type is closed or sold out. It has no data about guests.
+
+        - `key`: The secret in the address of the feed
+        - `feed_id`: The feed of the portal that reads it, as in that feed's `calendar_url`
+        """
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/rooms/{}/calendar.ics", hotel_id, room_id),
+                query={"key": key, "feed_id": feed_id},
+            )
+        )
+        return response.text
+
+    def set_condition(
+        self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None
+    ) -> models.Room:
+        """Set the condition of a room.
+
+        For housekeepers, receptionists and managers.
+
+        Scope: `rooms:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Room)
+
+    def create_outage(
+        self,
+        hotel_id: str,
+        room_id: str,
+        body: models.RoomOutageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Room:
+        """Take a room out of order.
+
+        Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
+        and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a stay,
+        while its type has a free room: move them first. The response is the room, whose `outages` have the period; its first night identifies it.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/outages", hotel_id, room_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Room)
+
+    def end_outage(self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None) -> models.Room:
+        """Return a room to service.
+
+        Nights that are over stay out of order. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night), if_match=if_match)
+        )
+        return response.model(models.Room)
+
+
+class Sales(_Resource):
+    """Operations on sales."""
+
+    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.SalePage, models.Sale]:
+        """List the sales without a booking.
+
+        The latest first, including those that were reversed.
+
+        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/hotels/{}/sales", hotel_id), query={"limit": limit})
+        return Pages(self._transport, call, models.SalePage)
+
+    def create(self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None) -> models.Sale:
+        """Record a sale without a booking.
+
+        It is charged and paid in one step, and counts on the present business day. Cash is rounded to the hotel's `cash_step_amount`, and
+        goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/sales", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Sale)
+
+    def get(self, hotel_id: str, sale_number: int) -> models.Sale:
+        """Get a sale without a booking.
+
+        With its lines and taxes, from which a till can print a receipt.
+
+        Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/sales/{}", hotel_id, sale_number)))
+        return response.model(models.Sale)
+
+    def reverse(
+        self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None
+    ) -> models.Sale:
+        """Reverse a sale without a booking.
+
+        Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
+        nothing.
+
+        Scope: `refunds:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/sales/{}/reverse", hotel_id, sale_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Sale)
+
+
+class Search(_Resource):
+    """Operations on search."""
+
+    def list_hotels(
+        self,
+        *,
+        city: str | None = None,
+        near: str | None = None,
+        radius_km: float | None = None,
+        check_in: date | None = None,
+        check_out: date | None = None,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+        min_price: int | None = None,
+        max_price: int | None = None,
+        stars: str | None = None,
+        amenities: str | None = None,
+        free_cancellation: bool | None = None,
+        count: bool | None = None,
+        sort: Literal["recommended", "price", "rating", "distance"] | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.HotelList, models.HotelItem]:
+        """List hotels of a place.
+
+        With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
+        mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
+        night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
+
+        - `city`: The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
+        - `near`: A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+        - `radius_km`: The radius around `near`, in kilometres. The default is 25.
+        - `check_in`: The check-in date. Requires `check_out`.
+        - `check_out`: The check-out date, at most 60 nights after `check_in`.
+        - `guests`: The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if there are more rooms.
+        - `adults`: In place of `guests`: the number of adults, to which the `children` are added.
+        - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
+        - `rooms`: The number of rooms, all of one room type.
+        - `min_price`: The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest price of a night.
+        - `max_price`: The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest price of a night.
+        - `stars`: The accepted numbers of stars, separated by commas, such as `4,5`.
+        - `amenities`: The required amenities, separated by commas, such as `wifi,pool`.
+        - `free_cancellation`: Whether only offers are considered whose cancellation is free until a later time than now. Without dates, hotels with such a rate plan are returned.
+        - `count`: Whether the response has `count`, the number of hotels on all pages.
+        - `sort`: The sort order. The default is `recommended`.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/search/hotels"),
+            query={
+                "city": city,
+                "near": near,
+                "radius_km": radius_km,
+                "check_in": check_in,
+                "check_out": check_out,
+                "guests": guests,
+                "adults": adults,
+                "children": children,
+                "rooms": rooms,
+                "min_price": min_price,
+                "max_price": max_price,
+                "stars": stars,
+                "amenities": amenities,
+                "free_cancellation": free_cancellation,
+                "count": count,
+                "sort": sort,
+                "limit": limit,
+            },
+        )
+        return Pages(self._transport, call, models.HotelList)
+
+    def get_hotel_profile(self, hotel_id: str) -> models.HotelProfile:
+        """Get a hotel.
+
+        Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+        """
+        response = self._transport.send(Call("GET", path("/v1/search/hotels/{}", hotel_id)))
+        return response.model(models.HotelProfile)
+
+
 class SecurityLog(_Resource):
-    """Operations on `security-log`."""
+    """Operations on security log."""
+
+    def list_for_hotel(
+        self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None
+    ) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
+        """Get the security log of a hotel.
+
+        The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
+        has the names of the actors.
+
+        Scope: `staff:read` or `staff:write`.
+
+        - `kind`: Only entries of this kind
+        - `actor`: Only actions of this user, OAuth client or service
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/hotels/{}/security-log", hotel_id), query={"kind": kind, "actor": actor, "limit": limit}
+        )
+        return Pages(self._transport, call, models.SecurityEntryPage)
 
     def list(
         self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None
@@ -5393,7 +5649,7 @@ class SecurityLog(_Resource):
 
 
 class Sessions(_Resource):
-    """Operations on `sessions`."""
+    """Operations on sessions."""
 
     def end_all(self, *, keep_current: bool | None = None) -> None:
         """Sign out everywhere.
@@ -5428,8 +5684,458 @@ class Sessions(_Resource):
         self._transport.send(Call("DELETE", path("/v1/sessions/{}", session_id)))
 
 
+class SigningKeys(_Resource):
+    """Operations on signing keys."""
+
+    def list(self, *, limit: int | None = None) -> Pages[models.SigningKeyPage, models.SigningKey]:
+        """List signing keys.
+
+        All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/keys"), query={"limit": limit})
+        return Pages(self._transport, call, models.SigningKeyPage)
+
+    def rotate(self, *, idempotency_key: str | None = None) -> models.SigningKeyPage:
+        """Rotate signing keys.
+
+        Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
+        before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
+        Keys also rotate by themselves, every 30 days.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(Call("POST", path("/v1/keys"), idempotency_key=idempotency_key or new_key()))
+        return response.model(models.SigningKeyPage)
+
+    def withdraw(self, key_id: str) -> None:
+        """Withdraw a signing key.
+
+        For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
+        again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
+
+        Scope: `cluster:manage`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/keys/{}", key_id)))
+
+
+class Staff(_Resource):
+    """Operations on staff."""
+
+    def invite(
+        self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
+    ) -> models.Invitation:
+        """Invite somebody to the staff of a hotel.
+
+        By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
+
+        Scope: `staff:write`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/invitations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invitation)
+
+    def revoke_invitation(self, hotel_id: str, email: str) -> None:
+        """Take back an invitation.
+
+        Without effect if there is none.
+
+        Scope: `staff:write`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/invitations/{}", hotel_id, email)))
+
+    def get_invitation(self, hotel_id: str, email: str) -> models.Invitation:
+        """Get an invitation.
+
+        It is not found once it is accepted, revoked or expired.
+
+        Scope: `staff:read` or `staff:write`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/invitations/{}", hotel_id, email)))
+        return response.model(models.Invitation)
+
+    def get(self, hotel_id: str) -> models.Staff:
+        """Get the staff of a hotel.
+
+        For managers of the hotel and administrators.
+
+        Scope: `staff:read` or `staff:write`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/staff", hotel_id)))
+        return response.model(models.Staff)
+
+    def remove_member(self, hotel_id: str, user_id: str) -> None:
+        """Remove a member of staff.
+
+        The user is signed out. Nobody can remove themselves: 409 `own-role`.
+
+        Scope: `staff:write`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/staff/{}", hotel_id, user_id)))
+
+    def update_member(self, hotel_id: str, user_id: str, body: models.StaffMemberUpdate) -> None:
+        """Change the role of a member of staff.
+
+        The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
+
+        Scope: `staff:write`.
+        """
+        self._transport.send(Call("PATCH", path("/v1/hotels/{}/staff/{}", hotel_id, user_id), body=body))
+
+    def set_name(self, hotel_id: str, user_id: str, body: models.StaffNameCreate) -> None:
+        """Set the name of a colleague.
+
+        All postings of this user at the hotel show it. It begins as the name of the account, does not follow changes of the account,
+        and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
+        A name that a colleague has gets a number, as in `Ada King(2)`.
+
+        Scope: `staff:write`.
+        """
+        self._transport.send(Call("PUT", path("/v1/hotels/{}/staff/{}/name", hotel_id, user_id), body=body))
+
+
+class Stays(_Resource):
+    """Operations on stays."""
+
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None,
+        room_number: str | None = None,
+        check_out: date | None = None,
+        check_in: date | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
+        """List stays by status and room.
+
+        One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
+        `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
+
+        Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `status`: The status; by default `in_house`
+        - `room_number`: Only in the room with this number on its door. Case is ignored.
+        - `check_out`: Only with this date of departure, for the statuses `in_house` and `departed`. By default all that are in house are listed, or those that have departed on the hotel's business date.
+        - `check_in`: Only with this check-in date, for the other statuses. By default the hotel's business date.
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/stays", hotel_id),
+            query={
+                "status": status,
+                "room_number": room_number,
+                "check_out": check_out,
+                "check_in": check_in,
+                "limit": limit,
+            },
+        )
+        return Pages(self._transport, call, models.HotelStayPage)
+
+    def add(
+        self,
+        reservation_id: str,
+        body: models.ReservationStaysCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Add rooms.
+
+        For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+        of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+        rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+        unless `If-Match` has the present version.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def cancel(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.StayCancel | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Cancel one room.
+
+        The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+        the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+        reservation. Repeating it changes nothing.
+
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the cost
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def undo_check_in(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo the check-in of one room.
+
+        Like `undoCheckIn`: the room is expected again.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def check_in(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Check one room in.
+
+        Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def undo_check_out(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo the check-out of one room.
+
+        Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
+        such as a discount.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def check_out(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Check one room out.
+
+        Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
+        its own cancellation policy.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def undo_no_show(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Undo the no-show of one room.
+
+        Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
+        a discount.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def no_show(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Mark one room as a no-show.
+
+        Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    def get_registration(self, reservation_id: str, stay_id: str) -> models.RegistrationForm:
+        """Get the registration form of a stay.
+
+        404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
+        reservation. Without a recent sign-in, a person gets masked numbers of documents.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id))
+        )
+        return response.model(models.RegistrationForm)
+
+    def set_registration(
+        self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None
+    ) -> models.RegistrationForm:
+        """Fill in the registration form of a stay.
+
+        Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
+        room is checked in, and staff also later.
+
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.RegistrationForm)
+
+    def release_room(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+        """Release the room of a stay.
+
+        Before check-in. The stay gets its room automatically again, and an upgrade ends.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    def assign_room(
+        self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Put a stay into a room.
+
+        The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
+        `sold-out` if the room type of an upgrade has no room left.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match
+            )
+        )
+        return response.model(models.Reservation)
+
+    def swap_rooms(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.RoomSwap,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Swap the rooms of two stays.
+
+        Both move or neither, each as with `assignRoom`, so no spare room is needed. The response, `If-Match` and `ETag` are those of the
+        reservation in the path.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/swap-rooms", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+
+class StripeAccounts(_Resource):
+    """Operations on stripe accounts."""
+
+    def remove(self, hotel_id: str) -> None:
+        """Remove a hotel's Stripe account.
+
+        New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
+
+        Scope: `bank_details:write`.
+        """
+        self._transport.send(Call("DELETE", path("/v1/hotels/{}/stripe-account", hotel_id)))
+
+    def get(self, hotel_id: str) -> models.StripeAccounts:
+        """Get a hotel's Stripe account.
+
+        With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+
+        Scope: `bank_details:write`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/hotels/{}/stripe-account", hotel_id)))
+        return response.model(models.StripeAccounts)
+
+    def set(self, hotel_id: str, body: models.StripeAccountUpdate) -> models.StripeAccounts:
+        """Set a hotel's Stripe account.
+
+        New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
+        the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
+        the response, and send its `webhook_secret` alone.
+
+        Scope: `bank_details:write`.
+        """
+        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/stripe-account", hotel_id), body=body))
+        return response.model(models.StripeAccounts)
+
+
 class Templates(_Resource):
-    """Operations on `templates`."""
+    """Operations on templates."""
 
     def list(
         self, *, updated_since: datetime | None = None, limit: int | None = None
@@ -5479,12 +6185,12 @@ class Templates(_Resource):
 
 
 class TestClocks(_Resource):
-    """Operations on `test-clocks`."""
+    """Operations on test clocks."""
 
     def list(self, *, limit: int | None = None) -> Pages[models.TestClockPage, models.TestClock]:
-        """List the test clocks of the properties that you manage.
+        """List the test clocks of the hotels that you manage.
 
-        Sorted by the property's id.
+        Sorted by the hotel's id.
 
         Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
@@ -5496,9 +6202,9 @@ class TestClocks(_Resource):
     def create(self, body: models.TestClockCreate, *, idempotency_key: str | None = None) -> models.TestClock:
         """Create a test clock.
 
-        From then on the property has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
-        and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
-        bank, `test-clock-exists` if the property has one.
+        From then on the hotel has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
+        and events follow it; other hotels, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
+        bank, `test-clock-exists` if the hotel has one.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
@@ -5510,7 +6216,7 @@ class TestClocks(_Resource):
     def delete(self, hotel_id: str) -> None:
         """Delete a test clock.
 
-        The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
+        The hotel is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
         reservations stay, with times that may be in the future.
 
         Scope: `hotel:write` or `hotel:manage`.
@@ -5518,9 +6224,9 @@ class TestClocks(_Resource):
         self._transport.send(Call("DELETE", path("/v1/test-clocks/{}", hotel_id)))
 
     def get(self, hotel_id: str) -> models.TestClock:
-        """Get the test clock of a property.
+        """Get the test clock of a hotel.
 
-        Returns the present time at the property.
+        Returns the present time at the hotel.
 
         Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
@@ -5548,8 +6254,59 @@ class TestClocks(_Resource):
         return response.model(models.TestClock)
 
 
+class Upgrades(_Resource):
+    """Operations on upgrades."""
+
+    def get(self) -> models.ClusterUpgrade:
+        """Get the state of upgrades.
+
+        The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = self._transport.send(Call("GET", path("/v1/cluster/upgrade")))
+        return response.model(models.ClusterUpgrade)
+
+    def begin(
+        self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterUpgradePlan:
+        """Begin an upgrade.
+
+        Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
+        new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
+        through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only check, and return the plan
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/upgrade"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterUpgradePlan)
+
+    def cancel(self, *, idempotency_key: str | None = None) -> models.ClusterUpgrade:
+        """Call an upgrade off.
+
+        Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
+        group has activated them. A token from `/v1/cluster/token` is accepted.
+
+        Scope: `cluster:manage`.
+        """
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterUpgrade)
+
+
 class Users(_Resource):
-    """Operations on `users`."""
+    """Operations on users."""
 
     def list(
         self, *, updated_since: datetime | None = None, limit: int | None = None
@@ -5600,12 +6357,21 @@ class Users(_Resource):
     def update_me(self, body: models.UserUpdate, *, if_match: str | None = None) -> models.User:
         """Change your account.
 
-        A new password and a new address need the current password. They end all sessions of the account: a new password at
-        once, a new address when the link in the mail to it is opened. Until then, the account keeps its address.
+        Its name or its language. `changeEmail` and `changePassword` change the rest.
 
         Scope: `profile`.
         """
         response = self._transport.send(Call("PATCH", path("/v1/users/me"), body=body, if_match=if_match))
+        return response.model(models.User)
+
+    def change_email(self, body: models.EmailChange, *, if_match: str | None = None) -> models.User:
+        """Change your email address.
+
+        A link is mailed to the new address, which is the `pending_email` until the link is opened. That ends all sessions of the account.
+
+        Scope: `profile`.
+        """
+        response = self._transport.send(Call("PUT", path("/v1/users/me/email"), body=body, if_match=if_match))
         return response.model(models.User)
 
     def export_me(self) -> models.PrivacyExport:
@@ -5635,6 +6401,16 @@ class Users(_Resource):
                 idempotency_key=idempotency_key or new_key(),
             )
         )
+
+    def change_password(self, body: models.PasswordChange, *, if_match: str | None = None) -> models.User:
+        """Change your password.
+
+        This ends all sessions of the account.
+
+        Scope: `profile`.
+        """
+        response = self._transport.send(Call("PUT", path("/v1/users/me/password"), body=body, if_match=if_match))
+        return response.model(models.User)
 
     def resend_verification(self, *, idempotency_key: str | None = None) -> None:
         """Send the verification mail again.
@@ -5714,14 +6490,14 @@ class Users(_Resource):
 
 
 class WebhookEndpoints(_Resource):
-    """Operations on `webhook-endpoints`."""
+    """Operations on webhook endpoints."""
 
     def list(self, *, limit: int | None = None) -> Pages[models.WebhookEndpointPage, models.WebhookEndpoint]:
         """List webhook endpoints.
 
         Your own, oldest first.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -5739,7 +6515,7 @@ class WebhookEndpoints(_Resource):
         posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
         ignore ids that you have processed. For OAuth clients only, with a token of their own.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key())
@@ -5751,7 +6527,7 @@ class WebhookEndpoints(_Resource):
 
         With its deliveries. The events stay in the feed.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         self._transport.send(Call("DELETE", path("/v1/webhook-endpoints/{}", endpoint_id), if_match=if_match))
 
@@ -5760,7 +6536,7 @@ class WebhookEndpoints(_Resource):
 
         Without its secret, which is only in the responses that create or rotate it.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(Call("GET", path("/v1/webhook-endpoints/{}", endpoint_id)))
         return response.model(models.WebhookEndpoint)
@@ -5772,7 +6548,7 @@ class WebhookEndpoints(_Resource):
 
         Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match)
@@ -5790,7 +6566,7 @@ class WebhookEndpoints(_Resource):
 
         Those of the newest events first, with their attempts, for 30 days.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
 
         - `status`: Only with this status.
         - `limit`: The maximum number of items of the page.
@@ -5808,7 +6584,7 @@ class WebhookEndpoints(_Resource):
         For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
         it. The id of a delivery is that of its event.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -5827,7 +6603,7 @@ class WebhookEndpoints(_Resource):
         The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
         you can change your installations one after another.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -5845,7 +6621,7 @@ class WebhookEndpoints(_Resource):
         Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
         `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
 
-        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -5860,25 +6636,61 @@ class Resources:
 
     def __init__(self, transport: Transport) -> None:
         self.authorized_apps = AuthorizedApps(transport)
+        self.backups = Backups(transport)
+        self.blocks = Blocks(transport)
+        self.books = Books(transport)
+        self.calendar_feeds = CalendarFeeds(transport)
+        self.calendars = Calendars(transport)
+        self.cash_book = CashBook(transport)
+        self.channel_connections = ChannelConnections(transport)
+        self.channel_messages = ChannelMessages(transport)
+        self.channel_reservations = ChannelReservations(transport)
         self.cities = Cities(transport)
         self.clients = Clients(transport)
         self.cluster = Cluster(transport)
+        self.companies = Companies(transport)
         self.destinations = Destinations(transport)
         self.documents = Documents(transport)
+        self.door_access = DoorAccess(transport)
+        self.enquiries = Enquiries(transport)
         self.events = Events(transport)
+        self.exports = Exports(transport)
+        self.extras = Extras(transport)
         self.findings = Findings(transport)
+        self.folios = Folios(transport)
+        self.front_desk = FrontDesk(transport)
+        self.groups = Groups(transport)
+        self.guests = Guests(transport)
         self.hotels = Hotels(transport)
+        self.housekeeping = Housekeeping(transport)
         self.invoices = Invoices(transport)
-        self.signing_keys = SigningKeys(transport)
+        self.moves = Moves(transport)
+        self.nodes = Nodes(transport)
+        self.offers = Offers(transport)
         self.payment_settings = PaymentSettings(transport)
         self.payments = Payments(transport)
+        self.photos = Photos(transport)
         self.privacy = Privacy(transport)
-        self.properties = Properties(transport)
+        self.promotion_codes = PromotionCodes(transport)
+        self.rate_plans = RatePlans(transport)
+        self.refunds = Refunds(transport)
+        self.reports = Reports(transport)
+        self.reservation_messages = ReservationMessages(transport)
+        self.reservation_notes = ReservationNotes(transport)
         self.reservations = Reservations(transport)
         self.reviews = Reviews(transport)
+        self.room_types = RoomTypes(transport)
+        self.rooms = Rooms(transport)
+        self.sales = Sales(transport)
+        self.search = Search(transport)
         self.security_log = SecurityLog(transport)
         self.sessions = Sessions(transport)
+        self.signing_keys = SigningKeys(transport)
+        self.staff = Staff(transport)
+        self.stays = Stays(transport)
+        self.stripe_accounts = StripeAccounts(transport)
         self.templates = Templates(transport)
         self.test_clocks = TestClocks(transport)
+        self.upgrades = Upgrades(transport)
         self.users = Users(transport)
         self.webhook_endpoints = WebhookEndpoints(transport)

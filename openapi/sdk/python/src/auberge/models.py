@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from datetime import date as date_aliased
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from auberge._model import Model
-from pydantic import ConfigDict, Field
+from pydantic import Discriminator, Tag, ConfigDict, Field
 
 
 class AccountNumber(Model):
@@ -117,7 +117,7 @@ class AuditRecord(Model):
     """
     Details
     """
-    number: int
+    record_number: int
     """
     Sequence number
     """
@@ -401,7 +401,7 @@ class Buyer(Model):
     """
     postcode: str | None = None
     """
-    Absent in places that have none.
+    The postcode, in places that have one.
     """
     reference: str | None = None
     """
@@ -426,13 +426,13 @@ class CalendarChange(Model):
     """
     The user or client that made it.
     """
+    change_number: int
+    """
+    Counts the changes of the hotel.
+    """
     from_: date_aliased
     """
     The first night.
-    """
-    number: int
-    """
-    Counts the changes of the property.
     """
     room_type_ids: list[str]
     """
@@ -559,22 +559,37 @@ class CalendarFeedPage(Model):
     """
 
 
+class CalendarUpdateResult(Model):
+    """
+    How much an update of calendars changes. Nights that have its values already do not count.
+    """
+
+    night_count: int
+    """
+    The number of dates on which any value changes.
+    """
+    room_type_count: int
+    """
+    The number of room types of which any value changes.
+    """
+
+
 class CancellationRuleStep(Model):
     """
     A later cancellation fee of a rate plan.
     """
 
-    hours_before: int
-    """
-    The fee begins this many hours before check-in.
-    """
-    penalty_nights: int | None = None
+    fee_nights: int | None = None
     """
     The fee as the price of so many first nights.
     """
-    penalty_percent: int | None = None
+    fee_percent: int | None = None
     """
-    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    """
+    hours_before: int
+    """
+    The fee begins this many hours before check-in.
     """
 
 
@@ -583,7 +598,7 @@ class CashDayMethod(Model):
     The takings of a day by one method.
     """
 
-    paid_by: str
+    payment_method: str
     """
     The method, as in reports.
     """
@@ -608,7 +623,7 @@ class CashDayPerson(Model):
     """
     by_name: str | None = None
     """
-    The name that the property keeps for that user.
+    The name that the hotel keeps for that user.
     """
     difference_amount: int
     """
@@ -708,6 +723,44 @@ class ChannelListingRoom(Model):
     """
 
 
+class ChannelMessageResolve(Model):
+    """
+    A choice among the answers that a message offers.
+
+    - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    action: Literal["dismiss", "keep_desk", "take_channel", "same_booking", "other_booking"] | str
+    """
+    A way to resolve a message.
+    """
+    reservation_id: str | None = None
+    """
+    The import that `same_booking` or `other_booking` is about: a message can resemble several.
+    """
+
+
+class ChannelMessageRoom(Model):
+    """
+    The room type of a portal's room.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    room_code: str
+    """
+    That of the problem.
+    """
+    room_type_id: str
+    """
+    The hotel's room type.
+    """
+
+
 class ChannelPreviewNote(Model):
     """
     A way in which the channel manager's offers differ from the hotel's own.
@@ -763,7 +816,8 @@ class ChannelPreviewRate(Model):
 
 class ChannelRateMapping(Model):
     """
-    The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+    The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan with prices by
+    occupancy is mapped to several.
     """
 
     external_id: str
@@ -992,15 +1046,15 @@ class ClusterCheck(Model):
     The result of a check
     """
 
+    checked_group_count: int
+    """
+    Number of groups that were checked
+    """
     checking: str | None = None
     """
     The group that is being checked
     """
-    groups: int
-    """
-    Number of groups that were checked
-    """
-    groups_total: int
+    group_count: int
     """
     Number of all groups
     """
@@ -1012,7 +1066,7 @@ class ClusterCheck(Model):
     """
     Skipped checks, with the reason, one line each
     """
-    replicas: int
+    replica_count: int
     """
     Number of replicas that were compared
     """
@@ -1113,6 +1167,25 @@ class ClusterVacuum(Model):
     """
 
 
+class CompanyAllocation(Model):
+    """
+    The part of a payment or a write-off that settles another entry.
+    """
+
+    amount: int
+    """
+    The part, in minor units of the entry's currency.
+    """
+    entry_number: int
+    """
+    The other entry.
+    """
+    invoice_id: str | None = None
+    """
+    The invoice; absent if neither entry is one.
+    """
+
+
 class CompanyEntryReverse(Model):
     """
     Why an entry is reversed.
@@ -1159,12 +1232,98 @@ class CompanyPaymentAllocate(Model):
     """
 
 
+class CompanyPaymentCreate(Model):
+    """
+    Money that a company has paid.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    In minor units of the hotel's currency.
+    """
+    invoice_ids: list[str] | None = None
+    """
+    The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
+    """
+    payment_method: str = "bank_transfer"
+    """
+    `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    """
+    reference: str | None = None
+    """
+    The text of the transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, today at the latest. The entry is posted today all the same.
+    """
+
+
+class CompanyPayoutCreate(Model):
+    """
+    A portal's payout, a payment net of commission, or commission that the hotel has paid.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    In minor units of the hotel's currency.
+    """
+    pay_out: bool = False
+    """
+    The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+    """
+    payment_method: str = "bank_transfer"
+    """
+    `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    """
+    reference: str | None = None
+    """
+    The text of the transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, today at the latest. The entry is posted today all the same.
+    """
+
+
+class CompanyRefundCreate(Model):
+    """
+    Credit that the hotel has paid back to a company.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    In minor units of the hotel's currency.
+    """
+    payment_method: str = "bank_transfer"
+    """
+    `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+    """
+    reference: str | None = None
+    """
+    The text of the transfer.
+    """
+    value_date: date_aliased | None = None
+    """
+    The day on which the money moved, today at the latest. The entry is posted today all the same.
+    """
+
+
 class CompanyReservationItem(Model):
     """
-    The amounts between the property and a portal or an agent for one reservation.
+    The amounts between the hotel and a portal or an agent for one reservation.
 
     - `collected`: The amount that the portal collects. It is negative if that has fallen since a settlement.
-    - `commission`: The commission that the property owes.
+    - `commission`: The commission that the hotel owes.
     """
 
     collected: Balance
@@ -1172,6 +1331,23 @@ class CompanyReservationItem(Model):
     reservation_id: str
     """
     The reservation.
+    """
+
+
+class CompanySettlementCreate(Model):
+    """
+    The reservations to settle with a portal or an agent.
+
+    - `payout`: The money that has moved for them, if any.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    payout: CompanyPayoutCreate | None = None
+    reservation_ids: list[str]
+    """
+    Some of the account's `unsettled_reservations`.
     """
 
 
@@ -1221,7 +1397,7 @@ class CompanyUpdate(Model):
     """
     language: str | None = None
     """
-    The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     """
     name: str | None = None
     """
@@ -1241,7 +1417,7 @@ class CompanyUpdate(Model):
     """
     promo_code: str | None = None
     """
-    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     """
     promo_code_bills_account: bool | None = None
     """
@@ -1254,6 +1430,24 @@ class CompanyUpdate(Model):
     vat_id: str | None = None
     """
     The VAT id with its country prefix, or another tax number.
+    """
+
+
+class ConsumedArticle(Model):
+    """
+    An article that guests have taken.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    extra_id: str
+    """
+    The article.
+    """
+    quantity: int = 1
+    """
+    How many of it.
     """
 
 
@@ -1296,6 +1490,52 @@ class ContactDetails(Model):
     """
 
 
+class CorrectionReason(Model):
+    """
+    The reason for a correction.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reason: str | None = None
+    """
+    Only staff reads it, and it is erased with the guest.
+    """
+
+
+class CreditMove(Model):
+    """
+    Credit that moves to another reservation.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    In minor units of the payment's currency. By default the payer's credit, as far as the payment reaches.
+    """
+    reservation_id: str
+    """
+    The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
+    """
+
+
+class DepositExtend(Model):
+    """
+    Another due date of a deposit.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    deposit_due_on: date_aliased
+    """
+    The last day to pay it, from today to the check-in date.
+    """
+
+
 class Derivation(Model):
     """
     The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
@@ -1314,9 +1554,9 @@ class Derivation(Model):
     """
     `-10` for 10 % less.
     """
-    rate_plan: str
+    rate_plan_name: str
     """
-    The reference or the name of a rate plan of the same room type. It may be off sale.
+    The name of a rate plan of the same room type, or its reference. It may be off sale.
     """
 
 
@@ -1338,9 +1578,9 @@ class DerivationOrNull(Model):
     """
     `-10` for 10 % less.
     """
-    rate_plan: str
+    rate_plan_name: str
     """
-    The reference or the name of a rate plan of the same room type. It may be off sale.
+    The name of a rate plan of the same room type, or its reference. It may be off sale.
     """
 
 
@@ -1358,7 +1598,7 @@ class DeskGuest(Model):
     """
     email: str | None = None
     """
-    The email address; without one, no mails are sent.
+    The email address, which receives the confirmation. Without one, no mails are sent.
     """
     language: str | None = None
     """
@@ -1392,7 +1632,7 @@ class DocumentCreate(Model):
     """
 
 
-class EmailUpdate(Model):
+class EmailChange(Model):
     """
     A new email address.
     """
@@ -1400,7 +1640,7 @@ class EmailUpdate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    new: str
+    email: str
     """
     The new email address
     """
@@ -1459,7 +1699,7 @@ class Enquiry(Model):
     """
     hotel_id: str
     """
-    The property.
+    The hotel.
     """
     id: str
     """
@@ -1578,6 +1818,250 @@ class EnquiryPage(Model):
     """
 
 
+class EventAvailabilityNight(Model):
+    """
+    The rooms that can be sold on a night.
+    """
+
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    rooms_left: int
+    """
+    The number of rooms; 0 while the night is not sold.
+    """
+
+
+class EventBlock(Model):
+    """
+    A block, without its name, its code and its rooms.
+    """
+
+    check_in: date_aliased
+    """
+    The first check-in date.
+    """
+    check_out: date_aliased
+    """
+    The last check-out date.
+    """
+    cut_off: date_aliased
+    """
+    The last day on which it keeps its rooms.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["block"]
+    """
+    The kind of object.
+    """
+    status: str
+    """
+    The status.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
+class EventBusinessDay(Model):
+    """
+    A closed day of the books.
+    """
+
+    date: date_aliased
+    """
+    Its date.
+    """
+    entry_count: int
+    """
+    The number of its entries in the journal.
+    """
+    hash: str
+    """
+    SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["business_day"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
+class EventCompany(Model):
+    """
+    A company, without its details.
+    """
+
+    active: bool
+    """
+    Whether it can get new reservations.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["company"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
+class EventDoor(Model):
+    """
+    Consecutive nights of a stay in one room.
+    """
+
+    closes_at: datetime
+    """
+    From when it should no longer open.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    opens_at: datetime
+    """
+    From when the door should open for the stay.
+    """
+    room_id: str
+    """
+    The room.
+    """
+    room_number: str
+    """
+    The number on the door.
+    """
+    to: date_aliased
+    """
+    The last night, included.
+    """
+
+
+class EventFeed(Model):
+    """
+    A gap in the feed.
+    """
+
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    missing_since: datetime | None = None
+    """
+    Events between this time and this event may be missing. If it is absent, any earlier event may be.
+    """
+    object: Literal["feed"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
+class EventGuest(Model):
+    """
+    The record of a guest, without its details.
+    """
+
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    merged_into_id: str | None = None
+    """
+    Of a guest who was a duplicate: the guest who stays.
+    """
+    object: Literal["guest"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
+class EventHotel(Model):
+    """
+    A hotel, without its details.
+    """
+
+    active: bool
+    """
+    Whether it can be booked.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["hotel"]
+    """
+    The kind of object.
+    """
+    reference: str
+    """
+    The owner's reference.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
 class EventOutage(Model):
     """
     A period in which a room is out of order, without its reason.
@@ -1608,9 +2092,205 @@ class EventPrice(Model):
     """
 
 
+class EventRefund(Model):
+    """
+    A refund.
+    """
+
+    amount: int
+    """
+    In minor units.
+    """
+    created_at: datetime
+    """
+    When it was created.
+    """
+    currency: str
+    """
+    The currency of `amount`.
+    """
+    hotel_id: str | None = None
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["refund"]
+    """
+    The kind of object.
+    """
+    payment_id: str
+    """
+    The payment.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    status: str
+    """
+    The status.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
+class EventRoom(Model):
+    """
+    A numbered room.
+    """
+
+    condition: str
+    """
+    Its condition, as it was last set.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    number: str
+    """
+    The number on the door.
+    """
+    object: Literal["room"]
+    """
+    The kind of object.
+    """
+    outages: list[EventOutage]
+    """
+    The periods in which it is out of order.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
+class EventSale(Model):
+    """
+    A sale without a booking.
+    """
+
+    amount: int
+    """
+    What was paid, in minor units.
+    """
+    currency: str
+    """
+    The currency of `amount`.
+    """
+    date: date_aliased
+    """
+    The business date of the sale, or of its reversal.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["sale"]
+    """
+    The kind of object.
+    """
+    payment_method: str
+    """
+    How it was paid.
+    """
+    sale_number: int
+    """
+    Its number.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
 class EventStay(Model):
     """
-    One room of a reservation, without its guests.
+    One room of a reservation, with its doors, and without its guests and amounts.
+    """
+
+    check_in: date_aliased
+    """
+    The date of its first night.
+    """
+    check_out: date_aliased
+    """
+    The day after its last night; after an early departure, the day of that.
+    """
+    doors: list[EventDoor]
+    """
+    Its rooms in the order of time. Empty once it has ended, and before the check-in unless staff has chosen its room.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["stay"]
+    """
+    The kind of object.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    room_id: str | None = None
+    """
+    The room that its guests are in on the hotel's business date, will arrive in, or have just left.
+    """
+    room_number: str | None = None
+    """
+    The number of that room.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    status: str
+    """
+    Its own status.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    version: int
+    """
+    The version of its reservation. The event on the day of a planned move repeats it.
+    """
+
+
+class EventStayOutline(Model):
+    """
+    One room of a reservation.
     """
 
     check_in: date_aliased
@@ -1623,11 +2303,68 @@ class EventStay(Model):
     """
     id: str
     """
-    Unique within the reservation.
+    The id of the stay.
     """
     status: str
     """
     Its own status.
+    """
+
+
+class EventStayPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[EventStay]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class EventUser(Model):
+    """
+    An account.
+    """
+
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["user"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
+class EventWebhookEndpoint(Model):
+    """
+    A webhook endpoint.
+    """
+
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    object: Literal["webhook_endpoint"]
+    """
+    The kind of object.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
     """
 
 
@@ -1705,7 +2442,7 @@ class ExportedEnquiry(Model):
     """
     hotel_id: str
     """
-    The property
+    The hotel
     """
     id: str
     """
@@ -1751,19 +2488,82 @@ class ExportedGuest(Model):
     """
     hotel_id: str
     """
-    The property
+    The hotel
     """
     id: str
     """
     `gst_…`
     """
-    notes: list[str]
+    note_texts: list[str]
     """
     Notes of the hotel's staff
     """
     other_texts: list[str]
     """
     Other names, addresses and phone numbers with which the guest has booked
+    """
+
+
+class ExportedPayment(Model):
+    """
+    A payment in an export.
+    """
+
+    amount: int | None = None
+    """
+    In minor units
+    """
+    bank_reference: str | None = None
+    """
+    The bank's id of a payment by card
+    """
+    created_at: datetime
+    """
+    When it was started
+    """
+    currency: str | None = None
+    """
+    The currency of the amount and the refunds
+    """
+    email: str | None = None
+    """
+    The guest's address at the time
+    """
+    id: str
+    """
+    `pay_…`
+    """
+    invoice_id: str | None = None
+    """
+    The invoice that it was recorded for
+    """
+    name: str
+    """
+    The guest's name on the receipt
+    """
+    note_texts: list[str]
+    """
+    The words of staff about its refunds
+    """
+    payment_method: str
+    """
+    How it was paid
+    """
+    payment_method_name: str | None = None
+    """
+    The masked card, or the method at the hotel
+    """
+    receipt_number: str | None = None
+    """
+    Present if the payment has succeeded
+    """
+    refund_amounts: list[int]
+    """
+    The amounts of its refunds, in minor units
+    """
+    reservation_id: str
+    """
+    `rsv_…`
     """
 
 
@@ -1812,7 +2612,39 @@ class ExtraChoice(Model):
     """
     quantity: int | None = None
     """
-    The number of items or persons. Absent: one item, or all guests aged 2 and over.
+    The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
+    """
+
+
+class FeedEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventFeed
+
+
+class FeedGapEvent(Model):
+    """
+    The server has lost data, as in a restore. Read the objects that you follow again.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: FeedEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["feed.gap"]
+    """
+    The event type.
     """
 
 
@@ -1872,20 +2704,6 @@ class FindingRooms(Model):
     """
 
 
-class FolioLineReverse(Model):
-    """
-    Why a line is reversed.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    reason: str | None = None
-    """
-    Only staff reads it, and it is erased with the guest.
-    """
-
-
 class FolioReduction(Model):
     """
     The share of one charge in a discount.
@@ -1895,7 +2713,7 @@ class FolioReduction(Model):
     """
     In minor units, with its taxes and with the sign of the discount.
     """
-    number: int
+    line_number: int
     """
     The number of the charge's line.
     """
@@ -1975,9 +2793,12 @@ class GroupRecover(Model):
 
 class Guest(Model):
     """
-    The guest of a reservation.
+    The guest of a new reservation.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     email: str
     """
     The email address, to which the confirmation and the receipt are sent.
@@ -1997,14 +2818,38 @@ class Guest(Model):
     """
 
 
+class GuestEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventGuest
+
+
 class GuestItem(Model):
     """
     A guest in a list.
     """
 
+    address: str | None = None
+    """
+    Street and number.
+    """
     born_on: date_aliased | None = None
     """
     With `in_register`: the date of birth, if the register has it.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2).
+    """
+    deleted: bool | None = None
+    """
+    With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your copy.
     """
     email: str | None = None
     """
@@ -2014,17 +2859,33 @@ class GuestItem(Model):
     """
     `gue_…`
     """
-    name: str
+    language: str | None = None
     """
-    The full name.
+    The guest's language (such as `de` or `pt-PT`).
+    """
+    merged_into_id: str | None = None
+    """
+    With `deleted`: the record that it was merged into.
+    """
+    name: str | None = None
+    """
+    The full name. Absent only if the record is `deleted`.
     """
     phone: str | None = None
     """
     The phone number.
     """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
     reservation_id: str | None = None
     """
     With `in_register`: the reservation of the person's latest stay.
+    """
+    updated_at: datetime | None = None
+    """
+    When the record was last changed, or deleted. Absent with `in_register`.
     """
 
 
@@ -2058,6 +2919,30 @@ class GuestMerge(Model):
     duplicate_id: str
     """
     The record that ends.
+    """
+
+
+class GuestMergedEvent(Model):
+    """
+    The record of a guest was a duplicate, and is now a part of another one.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: GuestEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["guest.merged"]
+    """
+    The event type.
     """
 
 
@@ -2105,7 +2990,7 @@ class GuestNotePage(Model):
 
 class GuestRecord(Model):
     """
-    A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+    A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
     """
 
     address: str | None = None
@@ -2144,11 +3029,15 @@ class GuestRecord(Model):
     """
     The postcode.
     """
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
 
 
 class GuestRecordCreate(Model):
     """
-    A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+    A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
     """
 
     model_config = ConfigDict(
@@ -2229,7 +3118,7 @@ class GuestRecordUpdate(Model):
 
 class GuestUpdate(Model):
     """
-    Changes to the guest's details. Absent fields are unchanged.
+    Changes to the guest's details. Absent members are unchanged.
     """
 
     model_config = ConfigDict(
@@ -2237,7 +3126,7 @@ class GuestUpdate(Model):
     )
     country: str | None = None
     """
-    The country of residence (ISO 3166-1 alpha-2), for statistics.
+    The country of residence (ISO 3166-1 alpha-2), for statistics; null removes it.
     """
     email: str | None = None
     """
@@ -2254,6 +3143,273 @@ class GuestUpdate(Model):
     phone: str | None = None
     """
     The phone number, for the hotel; null removes it.
+    """
+
+
+class GuestUpdatedEvent(Model):
+    """
+    A guest's details or notes changed, or a duplicate was merged into the record.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: GuestEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["guest.updated"]
+    """
+    The event type.
+    """
+
+
+class HeadCountExtra(Model):
+    """
+    An extra on one night.
+    """
+
+    name: str
+    """
+    Its name.
+    """
+    quantity: int
+    """
+    How many of it.
+    """
+
+
+class HotelClientCreate(Model):
+    """
+    A client to create for one hotel.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    name: str
+    """
+    The name that the hotel's logs show for its actions.
+    """
+    scopes: list[str]
+    """
+    Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+    """
+
+
+class HotelEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventHotel
+
+
+class HotelPhoto(Model):
+    """
+    A photo that staff has uploaded.
+    """
+
+    alt_text: str
+    """
+    A description of the photo, for guests who cannot see it.
+    """
+    height: int
+    """
+    The height of the largest file, in pixels.
+    """
+    id: str
+    """
+    Its id.
+    """
+    logo: bool
+    """
+    Whether it is the logo of the hotel.
+    """
+    path: str
+    """
+    The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
+    file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows. Omitted for a photo of the hotel as a whole.
+    """
+    width: int
+    """
+    The width of the largest file, in pixels.
+    """
+
+
+class HotelPhotoCreate(Model):
+    """
+    A photo to add.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    alt_text: str = ""
+    """
+    A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
+    """
+    image: str
+    """
+    A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
+    megapixels, and other files 50.
+    """
+    logo: bool = False
+    """
+    Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows. Without it, it shows the hotel as a whole.
+    """
+
+
+class HotelPhotoPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HotelPhoto]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class HotelPhotoUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+    """
+
+    alt_text: str | None = None
+    """
+    A description of the photo, for guests who cannot see it.
+    """
+    position: int | None = None
+    """
+    The place among the photos of the hotel, from 1. Lists show the first photo.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows; null for the hotel as a whole.
+    """
+
+
+class HotelSummary(Model):
+    """
+    A hotel without its settings.
+    """
+
+    active: bool
+    """
+    Whether it can be booked.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    currency: str
+    """
+    The currency of its prices (ISO 4217).
+    """
+    id: str
+    """
+    `htl_…`
+    """
+    name: str
+    """
+    Its name.
+    """
+    reference: str
+    """
+    Its key in imports.
+    """
+    time_zone: str
+    """
+    The IANA time zone of its dates.
+    """
+    updated_at: datetime
+    """
+    When it or one of its room types, rate plans, extras or promotion codes was last changed.
+    """
+
+
+class HotelSummaryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HotelSummary]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class HotelUpdatedEvent(Model):
+    """
+    A hotel, its room types or its rate plans changed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: HotelEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["hotel.updated"]
+    """
+    The event type.
+    """
+
+
+class HotelWarning(Model):
+    """
+    A value that was accepted, but is probably wrong.
+    """
+
+    detail: str
+    """
+    Why the value is doubtful.
+    """
+    pointer: str
+    """
+    A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
     """
 
 
@@ -2354,13 +3510,21 @@ class InvoiceLine(Model):
     """
     The date of the first charge.
     """
+    levy_kind: str | None = None
+    """
+    With `levy_name`: `sales`, `service_charge` or `tourist`.
+    """
+    levy_name: str | None = None
+    """
+    If the line itself is a service charge or a tax other than VAT: its name.
+    """
+    levy_percent: float | None = None
+    """
+    With `levy_name`: its rate. Absent for a tax with an amount for each person and night.
+    """
     net_amount: int
     """
     In minor units; negative for a discount or a reversal.
-    """
-    percent: float | None = None
-    """
-    The rate of VAT; absent if it is not subject to VAT.
     """
     quantity: int
     """
@@ -2370,21 +3534,13 @@ class InvoiceLine(Model):
     """
     The reservation, on the invoice of a company.
     """
-    tax_kind: str | None = None
-    """
-    With `tax_name`: `sales`, `service_charge` or `tourist`.
-    """
-    tax_name: str | None = None
-    """
-    If the line is a service charge or a tax other than VAT: its name.
-    """
-    tax_percent: float | None = None
-    """
-    With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
-    """
     to: date_aliased
     """
     The date of the last charge; for nights, the morning after the last.
+    """
+    vat_percent: float | None = None
+    """
+    The rate of VAT; absent if it is not subject to VAT.
     """
 
 
@@ -2401,7 +3557,7 @@ class InvoicePayment(Model):
     """
     The date of its posting.
     """
-    paid_by: str
+    payment_method: str
     """
     `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     """
@@ -2474,7 +3630,7 @@ class InvoiceVat(Model):
     """
     tax_name: str | None = None
     """
-    The property's name for it; absent without a rate.
+    The hotel's name for it; absent without a rate.
     """
 
 
@@ -2490,7 +3646,7 @@ class Invoicing(Model):
     disabled: bool | None = None
     """
     Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
-    an entry in the property's `acknowledged_uncertified`.
+    an entry in the hotel's `acknowledged_uncertified`.
     """
     first_number: int | None = None
     """
@@ -2530,7 +3686,7 @@ class InvoicingOrNull(Model):
     disabled: bool | None = None
     """
     Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
-    an entry in the property's `acknowledged_uncertified`.
+    an entry in the hotel's `acknowledged_uncertified`.
     """
     first_number: int | None = None
     """
@@ -2569,7 +3725,7 @@ class JournalPosting(Model):
     """
     account_number: str | None = None
     """
-    By the property's present `accounting`.
+    By the hotel's present `accounting`.
     """
     amount: int
     """
@@ -2590,7 +3746,7 @@ class LastUpgrade(Model):
     A completed upgrade.
     """
 
-    backup: str | None = None
+    backup_name: str | None = None
     """
     The full backup that was made before it: its path on a single machine, its id in a cluster
     """
@@ -2602,7 +3758,7 @@ class LastUpgrade(Model):
     """
     The release before it
     """
-    steps: list[str]
+    step_descriptions: list[str]
     """
     Its steps, one line each
     """
@@ -2616,7 +3772,7 @@ class LedgerBalance(Model):
     """
     The balance of a reservation, a company or a portal.
 
-    - `balance`: Positive if it is owed to the property. A deposit is negative.
+    - `balance`: Positive if it is owed to the hotel. A deposit is negative.
     """
 
     accounts: list[JournalPosting]
@@ -2724,8 +3880,8 @@ class LostPeriod(Model):
 
 class MailTexts(Model):
     """
-    The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
-    the one in the property's language.
+    The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+    the one in the hotel's language.
     """
 
     after_departure: str = ""
@@ -2752,6 +3908,103 @@ class MailTexts(Model):
     """
 
 
+class MinibarArticle(Model):
+    """
+    An article with a price.
+    """
+
+    amount: int
+    """
+    Its price in minor units.
+    """
+    currency: str
+    """
+    The currency of `amount` (ISO 4217).
+    """
+    extra_id: str
+    """
+    The article.
+    """
+    name: str
+    """
+    Its name.
+    """
+
+
+class MinibarLine(Model):
+    """
+    An article on a folio.
+    """
+
+    line_number: int
+    """
+    Its line on the folio.
+    """
+    name: str
+    """
+    The name of the article.
+    """
+    quantity: int
+    """
+    How many of it.
+    """
+    reversible: bool
+    """
+    Whether you have posted it, and it is neither paid nor invoiced.
+    """
+
+
+class MinibarPosting(Model):
+    """
+    The articles that guests have taken from a minibar.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    articles: list[ConsumedArticle]
+    """
+    Of the minibar's `articles`.
+    """
+    first_night: date_aliased
+    """
+    That of one of the minibar's `stays`, so that the next guests are never charged in its place.
+    """
+
+
+class MinibarReversal(Model):
+    """
+    The stay to which an article was posted by mistake.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    first_night: date_aliased
+    """
+    That of one of the minibar's `stays`.
+    """
+
+
+class MinibarStay(Model):
+    """
+    A stay as housekeeping sees it.
+    """
+
+    departed: bool
+    """
+    Whether its guests have left the room.
+    """
+    first_night: date_aliased
+    """
+    Its first night in the room.
+    """
+    lines: list[MinibarLine]
+    """
+    The articles that anybody has posted to it today.
+    """
+
+
 class Money(Model):
     """
     An amount of money.
@@ -2769,7 +4022,7 @@ class Money(Model):
 
 class NamedMethod(Model):
     """
-    A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+    A payment method that the hotel takes beside `cash`, `card_terminal` and `bank_transfer`.
 
     - `kind`: The account of its money.
     """
@@ -2829,7 +4082,7 @@ class NightPriceUpdate(Model):
     )
     amount: int | None = None
     """
-    The price of a room for a night, in minor units; null: the seasonal price again.
+    The price of a room for a night, in minor units; null: the seasonal price again; absent: unchanged.
     """
     rate_plan_id: str
     """
@@ -2879,11 +4132,11 @@ class NodeLoad(Model):
     """
     CPU use of its process, in cores
     """
-    leaders: int
+    leader_count: int
     """
     Number of groups that it leads
     """
-    replicas: int
+    replica_count: int
     """
     Number of replicas
     """
@@ -2966,10 +4219,9 @@ class OAuthClientRotateSecret(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    overlap_secs: int | None = None
+    overlap_seconds: int = 86400
     """
-    How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day). Use 0 if
-    the previous secret may be known to others.
+    How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
     """
 
 
@@ -2994,7 +4246,7 @@ class OAuthClientUpdate(Model):
     Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
     `authorization_code` and `refresh_token` with redirect URIs.
     """
-    hotels: list[str] | None = None
+    hotel_ids: list[str] | None = None
     """
     Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
     and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
@@ -3074,6 +4326,20 @@ class OpenAmounts(Model):
     overdue_up_to_90_days: Money
 
 
+class OptionExtend(Model):
+    """
+    Another end of an option.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    option_until: date_aliased
+    """
+    Its last day, from today to the check-in date.
+    """
+
+
 class OriginalRecordsResult(Model):
     """
     The result of importing records of an export.
@@ -3146,6 +4412,24 @@ class ParkedRow(Model):
     """
 
 
+class PasswordChange(Model):
+    """
+    A new password.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    new_password: str
+    """
+    The new password, 10 to 128 characters
+    """
+    password: str
+    """
+    The current password
+    """
+
+
 class PasswordResetConfirm(Model):
     """
     A new password, authorized by a link from a mail.
@@ -3178,24 +4462,6 @@ class PasswordResetCreate(Model):
     """
 
 
-class PasswordUpdate(Model):
-    """
-    A new password.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    current: str
-    """
-    The current password
-    """
-    new: str
-    """
-    The new password, 10 to 128 characters
-    """
-
-
 class PaymentFailure(Model):
     """
     Why a payment failed.
@@ -3210,14 +4476,15 @@ class PaymentFailure(Model):
 class PaymentLinkCreate(Model):
     """
     A payment link to mail.
-
-    - `amount`: By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
+    """
 
 
 class PaymentRule(Model):
@@ -3236,9 +4503,9 @@ class PaymentRule(Model):
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
-    percent: int | None = None
+    percent: float | None = None
     """
-    The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     """
 
 
@@ -3258,26 +4525,9 @@ class PaymentRuleOrNull(Model):
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
-    percent: int | None = None
+    percent: float | None = None
     """
-    The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
-    """
-
-
-class PaymentSettings(Model):
-    """
-    The settings for a card form of your own.
-
-    - `mode`: The bank. Money moves in the mode `live` only.
-    """
-
-    mode: Literal["sandbox", "test", "live", "none"] | str
-    """
-    The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
-    """
-    publishable_key: str | None = None
-    """
-    The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It is no secret.
+    The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     """
 
 
@@ -3459,6 +4709,34 @@ class PostalAddress(Model):
     """
 
 
+class PriceAgreement(Model):
+    """
+    A price that staff has agreed with the guest.
+
+    - `per`: What `amount` is for.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    In minor units, with the taxes that are part of the total. Extras are added to it.
+    """
+    offer: str | None = None
+    """
+    A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are booked.
+    """
+    per: Literal["night", "stay"] | str
+    """
+    What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+    """
+    stay_id: str | None = None
+    """
+    Of a reservation with several rooms: the only one whose price changes.
+    """
+
+
 class PrivacyRequest(Model):
     """
     The person whose data is meant: either `email` or `guest_id`.
@@ -3467,7 +4745,7 @@ class PrivacyRequest(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    all: bool | None = None
+    all: bool = False
     """
     With `email`: all people who use the address
     """
@@ -3477,128 +4755,12 @@ class PrivacyRequest(Model):
     """
     guest_id: str | None = None
     """
-    The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+    The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
     others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
     """
     name: str | None = None
     """
     With `email`: only the person with this name, among several who use the address. It reaches no account
-    """
-
-
-class PropertyPhoto(Model):
-    """
-    A photo that staff has uploaded.
-    """
-
-    alt_text: str
-    """
-    A description of the photo, for guests who cannot see it.
-    """
-    height: int
-    """
-    The height of the largest file, in pixels.
-    """
-    id: str
-    """
-    Its id.
-    """
-    logo: bool
-    """
-    Whether it is the logo of the property.
-    """
-    path: str
-    """
-    The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
-    file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
-    """
-    room_type_id: str | None = None
-    """
-    The room type that it shows. Omitted for a photo of the property as a whole.
-    """
-    width: int
-    """
-    The width of the largest file, in pixels.
-    """
-
-
-class PropertyPhotoCreate(Model):
-    """
-    A photo to add.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    alt_text: str = ""
-    """
-    A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-    """
-    image: str
-    """
-    A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
-    megapixels, and other files 50.
-    """
-    logo: bool = False
-    """
-    Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
-    """
-    room_type_id: str | None = None
-    """
-    The room type that it shows. Without it, it shows the property as a whole.
-    """
-
-
-class PropertyPhotoPage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[PropertyPhoto]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class PropertyPhotoUpdate(Model):
-    """
-    Changes to a photo. Absent fields are unchanged.
-    """
-
-    alt_text: str | None = None
-    """
-    A description of the photo, for guests who cannot see it.
-    """
-    position: int | None = None
-    """
-    The place among the photos of the property, from 1. Lists show the first photo.
-    """
-    room_type_id: str | None = None
-    """
-    The room type that it shows; null for the property as a whole.
-    """
-
-
-class PropertyWarning(Model):
-    """
-    A value that was accepted, but is probably wrong.
-    """
-
-    detail: str
-    """
-    Why the value is doubtful.
-    """
-    pointer: str
-    """
-    A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
     """
 
 
@@ -3635,7 +4797,7 @@ class RatePlanRestriction(Model):
 
 class RatePlanRestrictionUpdate(Model):
     """
-    Changes to the restrictions of one rate plan. Absent fields are unchanged.
+    Changes to the restrictions of one rate plan. Absent members are unchanged.
     """
 
     model_config = ConfigDict(
@@ -3791,7 +4953,7 @@ class RecordPayment(Model):
     """
     The business date.
     """
-    method: str
+    payment_method: str
     """
     As in reports.
     """
@@ -3822,7 +4984,7 @@ class RecordReview(Model):
     """
     The name under which it is published.
     """
-    rating: int
+    score: int
     """
     From 1 to 10.
     """
@@ -3871,22 +5033,24 @@ class RefundCreate(Model):
     """
     A refund to create.
 
-    - `amount`: The amount; by default all that is left.
-    - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
+    - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `line_numbers`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    In minor units of the payment's currency; by default all that is left.
+    """
     beyond_credit: Literal["discount", "due_again"] | str | None = None
     """
     The meaning of the part of a refund that exceeds the payer's credit.
     """
-    lines: list[int] | None = None
+    line_numbers: list[int] | None = None
     """
-    The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
-    that is left of them. Without them, it lowers the payer's nights first.
+    The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all that is left
+    of them. Without them, it lowers the payer's nights first.
     """
     payment_method: str | None = None
     """
@@ -3896,6 +5060,14 @@ class RefundCreate(Model):
     """
     The reason, which the guest reads.
     """
+
+
+class RefundEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventRefund
 
 
 class RefundExplain(Model):
@@ -3918,7 +5090,81 @@ class RefundExplain(Model):
     """
     reason: str | None = None
     """
-    The reason of the discount.
+    Only staff reads it, and it is erased with the guest.
+    """
+
+
+class RefundFailedEvent(Model):
+    """
+    A refund failed, possibly after it had succeeded.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RefundEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["refund.failed"]
+    """
+    The event type.
+    """
+
+
+class RefundReceipt(Model):
+    """
+    A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
+    """
+
+    amount: int
+    """
+    The amount of the refund, in minor units.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217), such as `EUR`.
+    """
+    issued_at: datetime
+    """
+    When it was issued.
+    """
+    number: str
+    """
+    `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `RF-20270601093000-000001`.
+    """
+    refund_id: str
+    """
+    The refund that it documents.
+    """
+    reverses_receipt_number: str | None = None
+    """
+    The refund receipt that this one reverses, because the bank returned the money of the refund.
+    """
+
+
+class RefundReceiptPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[RefundReceipt]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -3930,14 +5176,38 @@ class RefundSettle(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    method: str | None = None
+    note: str
+    """
+    For example `Bank transfer of 24 November`.
+    """
+    payment_method: str | None = None
     """
     The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
     `bank_transfer`.
     """
-    note: str
+
+
+class RefundSucceededEvent(Model):
     """
-    For example `Bank transfer of 24 November`.
+    A refund was paid.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RefundEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["refund.succeeded"]
+    """
+    The event type.
     """
 
 
@@ -4120,7 +5390,7 @@ class ReplicaMove(Model):
     """
     When it ended
     """
-    from_: str | None = None
+    from_node: str | None = None
     """
     The node that the replica or leadership leaves; absent if a replica is only added
     """
@@ -4168,7 +5438,7 @@ class ReplicaMove(Model):
     """
     All nodes that take a replica or leadership: a group that grows may get several replicas in one move
     """
-    to: str | None = None
+    to_node: str | None = None
     """
     The node that the replica or leadership moves to; absent if a replica is only removed
     """
@@ -4182,7 +5452,7 @@ class ReplicaMoveCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    from_: str | None = None
+    from_node: str | None = None
     """
     The node that it leaves; chosen by the directory if absent
     """
@@ -4194,7 +5464,7 @@ class ReplicaMoveCreate(Model):
     """
     Whether only leadership moves
     """
-    to: str
+    to_node: str
     """
     The node that takes the replica or leadership
     """
@@ -4243,7 +5513,7 @@ class ReportPayments(Model):
     The money that came in one way.
     """
 
-    paid_by: str
+    payment_method: str
     """
     `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     """
@@ -4373,55 +5643,55 @@ class ReservationCancel(Model):
     """
     How to cancel a reservation.
 
-    - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
-    guests and partners pay the fee that the policy sets.
+    - `fee`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel,
+    which by default keeps nothing; guests and partners pay the fee that the policy sets.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    penalty: Money | None = None
+    fee: Money | None = None
 
 
 class ReservationChange(Model):
     """
     How to change a stay.
 
-    - `penalty`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+    - `fee`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
     nothing.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    fee: Money | None = None
     keep_price: bool = False
     """
-    Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+    Only for the hotel, in place of `fee`: the guest pays the old price, and a fee or a discount makes up for the
     difference. Tourist taxes follow the new stay. It needs `refunds:write`.
     """
     offer: str
     """
     The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
     """
-    penalty: Money | None = None
 
 
 class ReservationCheckOut(Model):
     """
     The terms of an early departure.
 
-    - `penalty`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+    - `fee`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    fee: Money | None = None
     keep_price: bool = False
     """
-    In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    In place of `fee`: the guest pays for all nights, without the tourist taxes of those that are left. After the
     booked departure: the nights since cost nothing.
     """
-    penalty: Money | None = None
 
 
 class ReservationCommission(Model):
@@ -4487,24 +5757,6 @@ class ReservationConfirm(Model):
     """
 
 
-class ReservationExtendDeadline(Model):
-    """
-    Another end of an option, or another due date of a deposit. Send one of the two.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    deposit_due_on: date_aliased | None = None
-    """
-    The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
-    """
-    option_until: date_aliased | None = None
-    """
-    The last day of an open option, from today to the check-in date.
-    """
-
-
 class ReservationFind(Model):
     """
     The details by which a guest identifies a booking.
@@ -4556,7 +5808,8 @@ class ReservationImport(Model):
 
     - `date_order`: The order in a date such as `01/02/2027`.
     - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
-    - `repeated_rows`: The meaning of rows with the same number, dates and room type.
+    - `repeated_rows`: The meaning of rows with the same number, dates and room type. `rooms`: each is a room. The others make one stay of them:
+    `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
     """
 
     model_config = ConfigDict(
@@ -4572,11 +5825,11 @@ class ReservationImport(Model):
     """
     date_order: Literal["dmy", "mdy"] | str | None = None
     """
-    The order of day, month and year.
+    The meaning of `01/02/2027`.
     """
     decimal_mark: Literal["point", "comma"] | str | None = None
     """
-    The sign before the decimals of an amount.
+    The sign before the decimals, which decides the meaning of `1,200`.
     """
     defaults: dict[str, str] | None = None
     """
@@ -4588,8 +5841,7 @@ class ReservationImport(Model):
     """
     repeated_rows: Literal["rooms", "instalments", "payments", "copies"] | str | None = None
     """
-    The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
-    and payments, `payments` adds only their payments, and `copies` adds nothing.
+    The meaning of rows with the same number, dates and room type.
     """
     values: dict[str, str] | None = None
     """
@@ -4634,7 +5886,7 @@ class ReservationImportGuess(Model):
     """
     The assumption, as a sentence.
     """
-    lines: list[int]
+    line_numbers: list[int]
     """
     The lines of the file that it is about; empty for all.
     """
@@ -4667,7 +5919,7 @@ class ReservationImportResult(Model):
     """
     unchanged: int
     """
-    The number of reservations that the property has already.
+    The number of reservations that the hotel has already.
     """
     unread_columns: list[str]
     """
@@ -4732,6 +5984,25 @@ class ReservationNote(Model):
     """
 
 
+class ReservationNotePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ReservationNote]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class ReservationPortalCreate(Model):
     """
     The portal that has sold a stay. A later message or file with the same `channel` and `external_id` finds the reservation.
@@ -4760,31 +6031,23 @@ class ReservationRefund(Model):
     """
     The state of the refunds.
 
-    - `amount`: The sum of the refunds with this `status`.
     - `total`: The sum of all refunds, whatever their status is.
     """
 
-    amount: Money
+    amount: int
+    """
+    The sum of the refunds with this `status`, in minor units.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217).
+    """
     status: str
     """
     The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
     payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
     """
     total: Money
-
-
-class ReservationReinstate(Model):
-    """
-    Why a cancellation is taken back.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    reason: str | None = None
-    """
-    It is kept as a note for staff.
-    """
 
 
 class ReviewAnswer(Model):
@@ -4825,17 +6088,17 @@ class ReviewCreate(Model):
     """
     The name under which it is published.
     """
-    rating: int
+    score: int
     """
     How the guest rates the stay, from 1 to 10.
     """
     text: str | None = None
     """
-    The text.
+    Plain text, unless the guest only rates the stay.
     """
     title: str | None = None
     """
-    The title.
+    The title, if there is one.
     """
 
 
@@ -4906,11 +6169,75 @@ class RoomCreate(Model):
     )
     number: str
     """
-    As on the door. Unique in the property.
+    As on the door. Unique in the hotel.
     """
     room_type_id: str
     """
     The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
+    """
+
+
+class RoomEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventRoom
+
+
+class RoomFault(Model):
+    """
+    Something in a room that needs repair.
+    """
+
+    by: str
+    """
+    The user or client that reported it.
+    """
+    created_at: datetime
+    """
+    When it was reported.
+    """
+    description: str
+    """
+    What is wrong. It identifies the fault in its room.
+    """
+    room_id: str
+    """
+    The room.
+    """
+
+
+class RoomFaultPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[RoomFault]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class RoomFaultReport(Model):
+    """
+    Something in a room that needs repair.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    description: str
+    """
+    What is wrong. It identifies the fault in its room.
     """
 
 
@@ -4959,6 +6286,36 @@ class RoomOutageCreate(Model):
     """
 
 
+class RoomSwap(Model):
+    """
+    The new rooms of two stays. Both are named, so that a repeat does not swap them back.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    from_: date_aliased | None = None
+    """
+    Its first night there. By default the first that is not over.
+    """
+    other_from: date_aliased | None = None
+    """
+    Its first night there. By default the first that is not over.
+    """
+    other_room_id: str
+    """
+    The new room of the other stay.
+    """
+    other_stay_id: str
+    """
+    The stay that gives up that room.
+    """
+    room_id: str
+    """
+    The new room of this stay.
+    """
+
+
 class RoomUpdate(Model):
     """
     Changes. Absent members are unchanged.
@@ -4966,11 +6323,35 @@ class RoomUpdate(Model):
 
     number: str | None = None
     """
-    As on the door. Unique in the property.
+    As on the door. Unique in the hotel.
     """
     room_type_id: str | None = None
     """
     The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
+    """
+
+
+class RoomUpdatedEvent(Model):
+    """
+    A room's number, type, condition or periods out of order changed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RoomEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["room.updated"]
+    """
+    The event type.
     """
 
 
@@ -5011,6 +6392,31 @@ class RoomingListResult(Model):
     """
 
 
+class RoutingPayer(Model):
+    """
+    Who pays new charges. A `guest` is the guest of each charge's stay.
+
+    - `kind`: The lines of a `company` go to its account, and are no part of the reservation's balance.
+    """
+
+    company_id: str | None = None
+    """
+    Of a `company`.
+    """
+    kind: Literal["booker", "guest", "company"] | str
+    """
+    The kind of a payer: the person who has booked, the guest of a room, or a company.
+    """
+
+
+class SaleEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventSale
+
+
 class SaleLineCreate(Model):
     """
     An article or an extra with `extra_id`, or else a line with `description`, `unit_amount` and `tax_percent`.
@@ -5025,7 +6431,7 @@ class SaleLineCreate(Model):
     """
     extra_id: str | None = None
     """
-    One of the property's articles or extras, at its present price and with its tax.
+    One of the hotel's articles or extras, at its present price and with its tax.
     """
     quantity: int | None = None
     """
@@ -5033,7 +6439,7 @@ class SaleLineCreate(Model):
     """
     tax_percent: float | None = None
     """
-    The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+    The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
     """
     unit_amount: int | None = None
     """
@@ -5078,17 +6484,42 @@ class SaleReverse(Model):
     """
 
 
+class SaleReversedEvent(Model):
+    """
+    A sale without a booking was reversed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: SaleEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["sale.reversed"]
+    """
+    The event type.
+    """
+
+
 class SavedCardCharge(Model):
     """
     A charge of the saved card.
-
-    - `amount`: A part of the balance. By default as much of `payment.now` as the guest has agreed to.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
+    """
 
 
 class ScheduledCharge(Model):
@@ -5096,10 +6527,17 @@ class ScheduledCharge(Model):
     A later charge of the saved card. Without a card, the guest is mailed a payment link then.
     """
 
-    amount: Money
+    amount: int
+    """
+    The amount, in minor units.
+    """
     at: datetime
     """
     When it is due.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217).
     """
 
 
@@ -5109,11 +6547,11 @@ class SeasonFactors(Model):
     amount, rounded half up to a minor unit. Prices in the calendar override it.
     """
 
-    months: list[int]
+    month_factors: list[int]
     """
     From January.
     """
-    weekdays: list[int]
+    weekday_factors: list[int]
     """
     From Monday.
     """
@@ -5125,11 +6563,11 @@ class SeasonFactorsOrNull(Model):
     amount, rounded half up to a minor unit. Prices in the calendar override it.
     """
 
-    months: list[int]
+    month_factors: list[int]
     """
     From January.
     """
-    weekdays: list[int]
+    weekday_factors: list[int]
     """
     From Monday.
     """
@@ -5152,15 +6590,16 @@ class SecondFactorReset(Model):
 class SecurityEntry(Model):
     """
     An entry of the security log. It has ids and amounts only, and no names or addresses.
-
-    - `amount`: The amount that was charged, given back, paid out or taken off a price
     """
 
     actor: str | None = None
     """
     The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
     """
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    The amount that was charged, given back, paid out or taken off a price, in minor units
+    """
     backup_id: str | None = None
     """
     The backup, if a node keeps it
@@ -5172,6 +6611,10 @@ class SecurityEntry(Model):
     created_at: datetime
     """
     When it happened
+    """
+    currency: str | None = None
+    """
+    The currency of `amount` (ISO 4217)
     """
     from_release: str | None = None
     """
@@ -5271,7 +6714,7 @@ class ServiceSettings(Model):
     """
     Only on nodes with one of these labels; on any node if empty
     """
-    replicas: int
+    replica_count: int
     """
     Replicas of each of its groups, if there are enough nodes
     """
@@ -5301,7 +6744,7 @@ class ServiceSettingsUpdate(Model):
     """
     Only on nodes with one of these labels; on any node if empty
     """
-    replicas: int | None = None
+    replica_count: int | None = None
     """
     Replicas of each of its groups: 1, 3, 5 or 7
     """
@@ -5382,7 +6825,11 @@ class SettingChange(Model):
     A setting that changes.
     """
 
-    from_: str
+    new_value: str
+    """
+    The new value
+    """
+    old_value: str
     """
     The old value
     """
@@ -5390,15 +6837,11 @@ class SettingChange(Model):
     """
     `services.pdf.replicas`
     """
-    to: str
-    """
-    The new value
-    """
 
 
 class StaffName(Model):
     """
-    The name that a property keeps for a colleague.
+    The name that a hotel keeps for a colleague.
     """
 
     name: str
@@ -5429,14 +6872,14 @@ class StayCancel(Model):
     """
     How to cancel one room.
 
-    - `penalty`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+    - `fee`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
     that the room's policy sets.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    penalty: Money | None = None
+    fee: Money | None = None
 
 
 class StayCreate(Model):
@@ -5472,6 +6915,14 @@ class StayDiscount(Model):
     """
 
 
+class StayEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventStay
+
+
 class StayNight(Model):
     """
     A night in one room.
@@ -5499,6 +6950,30 @@ class StayNight(Model):
     """
 
 
+class StayNoShowEvent(Model):
+    """
+    The guests of a room have not come.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: StayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["stay.no_show"]
+    """
+    The event type.
+    """
+
+
 class StayUpdate(Model):
     """
     A change to one room.
@@ -5506,11 +6981,35 @@ class StayUpdate(Model):
 
     guest_name: str | None = None
     """
-    Who sleeps there. Without it, the name is removed.
+    Who sleeps there; null removes the name.
     """
     id: str
     """
     The id of the stay.
+    """
+
+
+class StayUpdatedEvent(Model):
+    """
+    The doors of a stay changed, the day of a planned move began, or the stay is expected again.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: StayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["stay.updated"]
+    """
+    The event type.
     """
 
 
@@ -5523,6 +7022,10 @@ class StripeAccount(Model):
     """
     When it was replaced or removed.
     """
+    error: str | None = None
+    """
+    Why the last comparison failed, if it did. After a 401, the account needs new keys.
+    """
     has_webhook_secret: bool
     """
     Whether the signing secret of that endpoint was entered. Until then, its events are refused.
@@ -5530,10 +7033,6 @@ class StripeAccount(Model):
     id: str
     """
     Stripe's id of the account.
-    """
-    problem: str | None = None
-    """
-    Why the last comparison failed, if it did. After a 401, the account needs new keys.
     """
     publishable_key: str
     """
@@ -5675,7 +7174,7 @@ class TaxAtHotel(Model):
 
 class TaxChange(Model):
     """
-    The progress of the latest change of a property's taxes.
+    The progress of the latest change of a hotel's taxes.
     """
 
     changed_count: int
@@ -5725,7 +7224,7 @@ class TaxRule(Model):
     """
     id: str | None = None
     """
-    Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+    Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
     Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
     """
     included: bool = False
@@ -5836,7 +7335,7 @@ class TemplateSummaryPage(Model):
 
 class TestClock(Model):
     """
-    The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+    The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
     """
 
     created_at: datetime
@@ -5845,11 +7344,11 @@ class TestClock(Model):
     """
     hotel_id: str
     """
-    The property.
+    The hotel.
     """
     now: datetime
     """
-    The time at the property.
+    The time at the hotel.
     """
 
 
@@ -5877,7 +7376,7 @@ class TestClockCreate(Model):
     )
     hotel_id: str
     """
-    The property.
+    The hotel.
     """
     now: datetime | None = None
     """
@@ -5969,11 +7468,16 @@ class TrialBalance(Model):
 class UnexplainedRefund(Model):
     """
     The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
-
-    - `amount`: The part.
     """
 
-    amount: Money
+    amount: int
+    """
+    The part, in minor units.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217).
+    """
     payment_id: str
     """
     The payment.
@@ -6002,21 +7506,37 @@ class UninvoicedReservation(Model):
     total: Balance
 
 
+class UnknownEventData(Model):
+    """
+    The data of an event of an unknown type.
+    """
+
+    object: Any
+    """
+    The object after the event, as it was sent.
+    """
+
+
 class UnpaidDeposit(Model):
     """
     A deposit that is due by a date.
-
-    - `amount`: The part that is still unpaid.
     """
 
     account_holder: str | None = None
     """
     The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
     """
-    amount: Money
+    amount: int
+    """
+    The part that is still unpaid, in minor units.
+    """
     bic: str | None = None
     """
     Its bank.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217).
     """
     due_on: date_aliased
     """
@@ -6053,7 +7573,7 @@ class User(Model):
     """
     Whether the email address is verified
     """
-    hotels: list[str]
+    hotel_ids: list[str]
     """
     Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
     """
@@ -6115,6 +7635,14 @@ class UserCreate(Model):
     """
 
 
+class UserEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventUser
+
+
 class UserPage(Model):
     """
     One page of a list.
@@ -6144,7 +7672,7 @@ class UserRolesUpdate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    administrator: bool = False
+    administrator: bool
     """
     Whether the user is an administrator
     """
@@ -6152,7 +7680,7 @@ class UserRolesUpdate(Model):
     """
     The account's email address
     """
-    hotels: list[str] = []
+    hotel_ids: list[str]
     """
     All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
     """
@@ -6165,12 +7693,8 @@ class UserRolesUpdate(Model):
 class UserUpdate(Model):
     """
     Changes. Absent members are unchanged.
-
-    - `email`: A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
-    - `password`: A new password, with the current one
     """
 
-    email: EmailUpdate | None = None
     language: str | None = None
     """
     The language of mails to you, a tag of BCP 47 such as `ja`
@@ -6179,7 +7703,30 @@ class UserUpdate(Model):
     """
     A new name
     """
-    password: PasswordUpdate | None = None
+
+
+class UserUpdatedEvent(Model):
+    """
+    An account changed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: UserEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["user.updated"]
+    """
+    The event type.
+    """
 
 
 class WebhookAttempt(Model):
@@ -6237,6 +7784,38 @@ class WebhookEndpointCreate(Model):
     """
 
 
+class WebhookEndpointEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventWebhookEndpoint
+
+
+class WebhookEndpointTestEvent(Model):
+    """
+    The owner of a webhook endpoint requested a test.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: WebhookEndpointEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["webhook_endpoint.test"]
+    """
+    The event type.
+    """
+
+
 class WebhookEndpointUpdate(Model):
     """
     Changes. Absent members are unchanged.
@@ -6276,7 +7855,7 @@ class Accounting(Model):
     The settings of the files for the accountant. They change no entry.
 
     - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
-    in the CSV files of German properties, which then use SKR 03. With a chart, a property outside Germany is offered DATEV too.
+    in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
     """
 
     account_digits: int = 4
@@ -6285,7 +7864,7 @@ class Accounting(Model):
     """
     account_numbers: list[AccountNumber] = Field([], validate_default=True)
     """
-    The property's own numbers.
+    The hotel's own numbers.
     """
     chart: Literal["skr03", "skr04"] | str | None = None
     """
@@ -6293,7 +7872,7 @@ class Accounting(Model):
     """
     client_number: int = 1
     """
-    The number of the property at the tax adviser (Mandantennummer).
+    The number of the hotel at the tax adviser (Mandantennummer).
     """
     consultant_number: int = 1001
     """
@@ -6310,7 +7889,7 @@ class AccountingOrNull(Model):
     The settings of the files for the accountant. They change no entry.
 
     - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
-    in the CSV files of German properties, which then use SKR 03. With a chart, a property outside Germany is offered DATEV too.
+    in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
     """
 
     account_digits: int = 4
@@ -6319,7 +7898,7 @@ class AccountingOrNull(Model):
     """
     account_numbers: list[AccountNumber] = Field([], validate_default=True)
     """
-    The property's own numbers.
+    The hotel's own numbers.
     """
     chart: Literal["skr03", "skr04"] | str | None = None
     """
@@ -6327,7 +7906,7 @@ class AccountingOrNull(Model):
     """
     client_number: int = 1
     """
-    The number of the property at the tax adviser (Mandantennummer).
+    The number of the hotel at the tax adviser (Mandantennummer).
     """
     consultant_number: int = 1001
     """
@@ -6343,22 +7922,28 @@ class Adjustment(Model):
     """
     A posting by which staff has lowered a price, taken something back or paid money out.
 
-    - `amount`: For an agreed price it is the reduction of `list_total`, and only then can it be negative.
     - `list_total`: For an agreed price: the total that the reservation would have had without it.
     """
 
-    amount: Balance
+    amount: int
+    """
+    In minor units. For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+    """
     by: str
     """
     The user or client that has posted it.
     """
     by_name: str | None = None
     """
-    The name that the property keeps for that user.
+    The name that the hotel keeps for that user.
     """
     company_id: str | None = None
     """
     The company whose account has it.
+    """
+    currency: str
+    """
+    The currency of `amount` (ISO 4217).
     """
     date: date_aliased
     """
@@ -6412,6 +7997,10 @@ class Backup(Model):
     """
     When it was begun
     """
+    error: str | None = None
+    """
+    Why it could not be created, is damaged, or lacks a group
+    """
     id: str
     """
     Its id, and the name of its file (`….backup`) in the directory `backups` of the node
@@ -6419,10 +8008,6 @@ class Backup(Model):
     node: str
     """
     The node that has it
-    """
-    problem: str | None = None
-    """
-    Why it could not be created, is damaged, or lacks a group
     """
     state: Literal["creating", "created", "verifying", "verified", "damaged", "failed"] | str
     """
@@ -6456,6 +8041,10 @@ class Block(Model):
     - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
     """
 
+    allotments: list[BlockRooms]
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
     booking_url: str
     """
     The hotel's page with the block's dates and rooms, for its guests.
@@ -6486,7 +8075,7 @@ class Block(Model):
     """
     hotel_id: str
     """
-    The property.
+    The hotel.
     """
     id: str
     """
@@ -6512,10 +8101,6 @@ class Block(Model):
     """
     When its remaining rooms went back on sale.
     """
-    rooms: list[BlockRooms]
-    """
-    The rooms, within 60 nights. Entries for the same room type and night add up.
-    """
     status: Literal["tentative", "definite", "cancelled"] | str
     """
     Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
@@ -6536,6 +8121,10 @@ class BlockCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    allotments: list[BlockRoomsCreate]
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
     company_id: str | None = None
     """
     The organiser.
@@ -6560,14 +8149,18 @@ class BlockCreate(Model):
     """
     The name of the group or the event. Guests who open the booking link see it.
     """
-    rooms: list[BlockRoomsCreate]
-    """
-    The rooms, within 60 nights. Entries for the same room type and night add up.
-    """
     status: Literal["tentative", "definite", "cancelled"] | str
     """
     Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
     """
+
+
+class BlockEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventBlock
 
 
 class BlockExposure(Model):
@@ -6602,6 +8195,30 @@ class BlockPage(Model):
     """
 
 
+class BlockReleasedEvent(Model):
+    """
+    The remaining rooms of a block went back on sale, at its cut-off or earlier.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: BlockEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["block.released"]
+    """
+    The event type.
+    """
+
+
 class BlockUpdate(Model):
     """
     Changes. Absent members are unchanged.
@@ -6609,6 +8226,10 @@ class BlockUpdate(Model):
     - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
     """
 
+    allotments: list[BlockRoomsCreate] | None = None
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
     company_id: str | None = None
     """
     The organiser.
@@ -6633,19 +8254,39 @@ class BlockUpdate(Model):
     """
     The name of the group or the event. Guests who open the booking link see it.
     """
-    rooms: list[BlockRoomsCreate] | None = None
-    """
-    The rooms, within 60 nights. Entries for the same room type and night add up.
-    """
     status: Literal["tentative", "definite", "cancelled"] | str | None = None
     """
     Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
     """
 
 
+class BlockUpdatedEvent(Model):
+    """
+    A block's details changed, such as its status or its cut-off. A pick-up has the events of its reservation.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: BlockEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["block.updated"]
+    """
+    The event type.
+    """
+
+
 class Books(Model):
     """
-    The state of a property's books.
+    The state of a hotel's books.
     """
 
     closed_days: list[ClosedDay]
@@ -6668,6 +8309,14 @@ class Books(Model):
     """
     Whether the server's bank is one for tests. Going live then starts new books.
     """
+
+
+class BusinessDayEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventBusinessDay
 
 
 class CalendarFeedTask(Model):
@@ -6787,12 +8436,16 @@ class CalendarNightPage(Model):
 
 class CalendarUpdate(Model):
     """
-    Changes to each night of a range. Absent fields are unchanged.
+    Changes to each night of a range. Absent members are unchanged.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    allow_zero_price: bool | None = None
+    """
+    Whether a price of 0 is meant. Otherwise it is refused.
+    """
     closed_to_arrival: bool | None = None
     """
     Whether these days are closed to arrival.
@@ -6842,17 +8495,17 @@ class CancellationRule(Model):
     The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
     """
 
-    free_until_hours: int | None = None
-    """
-    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
-    """
-    penalty_nights: int | None = None
+    fee_nights: int | None = None
     """
     The fee as the price of so many first nights.
     """
-    penalty_percent: int | None = None
+    fee_percent: int | None = None
     """
-    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    """
+    free_until_hours: int | None = None
+    """
+    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     """
     steps: list[CancellationRuleStep] | None = None
     """
@@ -6865,17 +8518,17 @@ class CancellationRuleOrNull(Model):
     The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
     """
 
-    free_until_hours: int | None = None
-    """
-    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
-    """
-    penalty_nights: int | None = None
+    fee_nights: int | None = None
     """
     The fee as the price of so many first nights.
     """
-    penalty_percent: int | None = None
+    fee_percent: int | None = None
     """
-    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    """
+    free_until_hours: int | None = None
+    """
+    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     """
     steps: list[CancellationRuleStep] | None = None
     """
@@ -6887,32 +8540,32 @@ class CancellationStep(Model):
     """
     A later cancellation fee.
 
-    - `penalty`: The fee for all rooms.
+    - `fee`: The fee for all rooms.
     """
 
     begins_at: datetime
     """
     The fee applies after this instant.
     """
-    penalty: Money
+    fee: Money
 
 
 class CancellationTerms(Model):
     """
     The cancellation terms.
 
-    - `penalty`: The cancellation fee after that.
+    - `fee`: The cancellation fee after that.
     """
 
     cancellable_until: datetime
     """
     Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
     """
+    fee: Money
     free_until: datetime | None = Field(...)
     """
     Cancellation is free until this instant; null: never free.
     """
-    penalty: Money
     steps: list[CancellationStep] | None = None
     """
     Higher fees that begin later, the earliest first. Omitted if there are none.
@@ -6965,7 +8618,7 @@ class CashEntry(Model):
     """
     by_name: str | None = None
     """
-    The name that the property keeps for that user.
+    The name that the hotel keeps for that user.
     """
     company_id: str | None = None
     """
@@ -6974,6 +8627,10 @@ class CashEntry(Model):
     date: date_aliased
     """
     The business date.
+    """
+    entry_number: int
+    """
+    From 1, without gaps.
     """
     expected_amount: int | None = None
     """
@@ -6984,10 +8641,6 @@ class CashEntry(Model):
     The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
     `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
     """
-    number: int
-    """
-    From 1, without gaps.
-    """
     reason: str | None = None
     """
     The text that staff has given.
@@ -6996,13 +8649,13 @@ class CashEntry(Model):
     """
     The reservation of a payment or a refund.
     """
-    reversed_by: int | None = None
+    reversed_by_entry_number: int | None = None
     """
-    The `number` of its reversal.
+    Its reversal.
     """
-    reverses: int | None = None
+    reverses_entry_number: int | None = None
     """
-    The `number` of the entry that it reverses.
+    The entry that it reverses.
     """
     sale_number: int | None = None
     """
@@ -7013,19 +8666,19 @@ class CashEntry(Model):
 class CashEntryCreate(Model):
     """
     An entry that staff makes.
-
-    - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
-    - `kind`: `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money
-    kind: Literal["cash_in", "cash_out", "payout", "count", "reversal", "payment", "refund", "tip_payout"] | str
+    amount: int
     """
-    The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
-    `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
+    In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
+    """
+    kind: Literal["cash_in", "cash_out", "payout", "tip_payout", "count"] | str
+    """
+    The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or
+    the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count` states the cash in the drawer.
     """
     reason: str | None = None
     """
@@ -7060,7 +8713,7 @@ class ChannelAmounts(Model):
     - `collected`: The amount that the portal collects.
     - `commission`: The portal's commission.
     - `included_tourist_tax`: The tourist tax within that price.
-    - `paid`: The amount that was paid to the property at the channel manager.
+    - `paid`: The amount that was paid to the hotel at the channel manager.
     - `total`: The price of all its rooms.
     """
 
@@ -7181,7 +8834,7 @@ class ChannelFailure(Model):
 
 class ChannelListing(Model):
     """
-    A property at the channel manager.
+    A hotel at the channel manager.
     """
 
     currency: str | None = None
@@ -7192,69 +8845,44 @@ class ChannelListing(Model):
     """
     Its id there.
     """
+    external_rooms: list[ChannelListingRoom]
+    """
+    Its room types.
+    """
     name: str
     """
     Its name there.
-    """
-    rooms: list[ChannelListingRoom]
-    """
-    Its room types.
     """
 
 
 class ChannelMapping(Model):
     """
-    The room types and rate plans that a property at the channel manager sells.
+    The room types and rate plans that a listing at the channel manager sells.
     """
 
     external_id: str
     """
     One of the connection's `listings`.
     """
-    rooms: list[ChannelRoomMapping]
+    room_mappings: list[ChannelRoomMapping]
     """
     Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
     """
 
 
-class ChannelMessageResolve(Model):
+class ChannelMessageRate(Model):
     """
-    The answer to a problem of a message.
+    A rate of exchange.
 
-    - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
-    `accept` answers its `doubts`; an unknown status then counts as confirmed.
-    - `amounts`: For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
-    - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
-    - `hotel_price`: For `set_rate`: its value in the property's currency.
+    - `channel_price`: Any amount in the portal's currency, such as 100.00.
+    - `hotel_price`: Its value in the hotel's currency.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    action: (
-        Literal[
-            "dismiss", "map_room", "set_rate", "keep_desk", "take_channel", "accept", "same_booking", "other_booking"
-        ]
-        | str
-    )
-    """
-    A way to resolve a message.
-    """
-    amounts: ChannelAmounts | None = None
-    channel_price: Money | None = None
-    hotel_price: Money | None = None
-    reservation_id: str | None = None
-    """
-    For `same_booking` and `other_booking`: that of the problem.
-    """
-    room_code: str | None = None
-    """
-    For `map_room`: that of the problem.
-    """
-    room_type_id: str | None = None
-    """
-    For `map_room`: the property's room type.
-    """
+    channel_price: Money
+    hotel_price: Money
 
 
 class ChannelPreviewBookings(Model):
@@ -7272,7 +8900,7 @@ class ChannelPreviewBookings(Model):
     """
     new_count: int
     """
-    Those that the property does not have yet.
+    Those that the hotel does not have yet.
     """
     pairs: list[ChannelPreviewPair]
     """
@@ -7368,7 +8996,7 @@ class ChannelStay(Model):
     """
     Who sleeps there, if that is not the guest who has booked.
     """
-    nights: list[int] | None = None
+    night_amounts: list[int] | None = None
     """
     The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by default equally.
     """
@@ -7378,7 +9006,7 @@ class ChannelStay(Model):
     """
     room_type_id: str
     """
-    The room type. If the property has none with this id, staff maps it.
+    The room type. If the hotel has none with this id, staff maps it.
     """
     total: Money
 
@@ -7562,15 +9190,11 @@ class ClusterNode(Model):
     """
     Free disk space in bytes
     """
-    groups: int
-    """
-    Number of replicas
-    """
     labels: list[str]
     """
     Labels for placement rules
     """
-    leaders: int
+    leader_count: int
     """
     Number of groups that it leads
     """
@@ -7585,6 +9209,10 @@ class ClusterNode(Model):
     quorum: str
     """
     The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
+    """
+    replica_count: int
+    """
+    Number of replicas
     """
     restarts: int
     """
@@ -7817,7 +9445,7 @@ class ClusterUpgradeBegin(Model):
 
 class Company(Model):
     """
-    A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+    A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 
     - `kind`: The kind of its business.
     - `pays`: The charges of new reservations that go to its account; by default `room`.
@@ -7857,7 +9485,7 @@ class Company(Model):
     """
     hotel_id: str
     """
-    The property.
+    The hotel.
     """
     id: str
     """
@@ -7869,7 +9497,7 @@ class Company(Model):
     """
     language: str | None = None
     """
-    The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     """
     name: str
     """
@@ -7889,7 +9517,7 @@ class Company(Model):
     """
     promo_code: str | None = None
     """
-    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     """
     promo_code_bills_account: bool
     """
@@ -7899,27 +9527,13 @@ class Company(Model):
     """
     The private rate plans that it can book, besides the public ones.
     """
+    updated_at: datetime
+    """
+    When its details were last changed.
+    """
     vat_id: str | None = None
     """
     The VAT id with its country prefix, or another tax number.
-    """
-
-
-class CompanyAllocation(Model):
-    """
-    The part of a payment or a write-off that settles another entry.
-
-    - `amount`: The part.
-    """
-
-    amount: Money
-    entry_number: int
-    """
-    The `number` of the other entry.
-    """
-    invoice_id: str | None = None
-    """
-    The invoice; absent if neither entry is one.
     """
 
 
@@ -7953,7 +9567,7 @@ class CompanyCommission(Model):
 
 class CompanyCreate(Model):
     """
-    A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+    A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
 
     - `kind`: The kind of its business.
     - `pays`: The charges of new reservations that go to its account; by default `room`.
@@ -8000,7 +9614,7 @@ class CompanyCreate(Model):
     """
     language: str | None = None
     """
-    The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+    The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
     """
     name: str
     """
@@ -8020,7 +9634,7 @@ class CompanyCreate(Model):
     """
     promo_code: str | None = None
     """
-    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
     """
     promo_code_bills_account: bool = False
     """
@@ -8040,7 +9654,6 @@ class CompanyEntry(Model):
     """
     An entry of a company's account.
 
-    - `amount`: Positive if it raises the company's debt.
     - `kind`: The kind of the entry.
     - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     - `write_off_kind`: The expense of a write-off.
@@ -8050,18 +9663,25 @@ class CompanyEntry(Model):
     """
     The entries that it settles, or that settle it.
     """
-    amount: Balance
+    amount: int
+    """
+    In minor units; positive if it raises the company's debt.
+    """
     by: str
     """
     The user or client that posted it.
     """
     cancelled_by_entry_number: int | None = None
     """
-    The `number` of the entry that has cancelled this one.
+    The entry that has cancelled this one.
     """
     cancels_entry_number: int | None = None
     """
-    The `number` of the entry that this one cancels.
+    The entry that this one cancels.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217), such as `EUR`.
     """
     date: date_aliased
     """
@@ -8070,6 +9690,10 @@ class CompanyEntry(Model):
     due_on: date_aliased | None = None
     """
     The date by which an invoice is to be paid.
+    """
+    entry_number: int
+    """
+    Counts the entries of the account, from 1.
     """
     invoice_id: str | None = None
     """
@@ -8098,15 +9722,11 @@ class CompanyEntry(Model):
     The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
     a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
     """
-    method: str | None = None
+    open: Balance
+    payment_method: str | None = None
     """
     How a payment was made.
     """
-    number: int
-    """
-    Counts the entries of the account, from 1.
-    """
-    open: Balance
     reason: str | None = None
     """
     Why it was written off or reversed.
@@ -8129,6 +9749,14 @@ class CompanyEntry(Model):
     """
 
 
+class CompanyEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventCompany
+
+
 class CompanyPage(Model):
     """
     One page of a list.
@@ -8148,68 +9776,6 @@ class CompanyPage(Model):
     """
 
 
-class CompanyPaymentCreate(Model):
-    """
-    Money that a company has paid, or that it has got back.
-
-    - `amount`: In the currency of the property.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    amount: Money
-    invoice_ids: list[str] | None = None
-    """
-    The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
-    """
-    method: str | None = None
-    """
-    `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-    """
-    pay_out: bool = False
-    """
-    Records a refund instead: the property has paid this much of the company's credit back to it.
-    """
-    reference: str | None = None
-    """
-    The text of the transfer.
-    """
-    value_date: date_aliased | None = None
-    """
-    The day on which the money moved, today at the latest. The entry is posted today all the same.
-    """
-
-
-class CompanyPayoutCreate(Model):
-    """
-    A portal's payout, a payment net of commission, or commission that the property has paid.
-
-    - `amount`: In the currency of the property.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    amount: Money
-    method: str | None = None
-    """
-    `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
-    """
-    pay_out: bool = False
-    """
-    The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
-    """
-    reference: str | None = None
-    """
-    The text of the transfer.
-    """
-    value_date: date_aliased | None = None
-    """
-    The day on which the money moved, today at the latest.
-    """
-
-
 class CompanyReceivables(Model):
     """
     The open items of one company.
@@ -8225,23 +9791,6 @@ class CompanyReceivables(Model):
     name: str
     """
     Its name.
-    """
-
-
-class CompanySettlementCreate(Model):
-    """
-    The reservations to settle with a portal or an agent.
-
-    - `payout`: The money that has moved for them, if any.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    payout: CompanyPayoutCreate | None = None
-    reservation_ids: list[str]
-    """
-    Some of the account's `unsettled_reservations`.
     """
 
 
@@ -8269,21 +9818,47 @@ class CompanyStatement(Model):
     """
 
 
+class CompanyUpdatedEvent(Model):
+    """
+    A company's details changed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: CompanyEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["company.updated"]
+    """
+    The event type.
+    """
+
+
 class CompanyWriteOffCreate(Model):
     """
-    An amount that the property gives up.
+    An amount that the hotel gives up.
 
-    - `amount`: At most its open amount, in the currency of the property.
     - `kind`: The expense. Credit can only be written off as `rounding`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money
+    amount: int
+    """
+    At most its open amount, in minor units of the hotel's currency.
+    """
     entry_number: int
     """
-    The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+    One of the account's `open_items`: an invoice, or a payment with credit.
     """
     kind: Literal["bad_debt", "bank_fee", "rounding"] | str
     """
@@ -8295,75 +9870,13 @@ class CompanyWriteOffCreate(Model):
     """
 
 
-class CreditMove(Model):
-    """
-    Credit that moves to another reservation.
-
-    - `amount`: In the payment's currency. By default the payer's credit, as far as the payment reaches.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    amount: Money | None = None
-    reservation_id: str
-    """
-    The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
-    """
-
-
-class CreditNote(Model):
-    """
-    A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
-
-    - `amount`: The amount of the refund.
-    """
-
-    amount: Money
-    issued_at: datetime
-    """
-    When it was issued.
-    """
-    number: str
-    """
-    `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
-    """
-    refund_id: str
-    """
-    The refund that it documents.
-    """
-    reverses: str | None = None
-    """
-    The refund receipt that this one reverses, because the bank returned the money of the refund.
-    """
-
-
-class CreditNotePage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[CreditNote]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
 class DeskReservationCreate(Model):
     """
     A reservation that staff makes for a guest.
 
     - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
-    - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
-    ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+    - `payment_mode`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+    ask for in advance is due by a date, by transfer if the hotel has an IBAN. `link`: the same, with a payment link by mail.
     `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
     - `portal`: The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory charges and no
     deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a block. It can
@@ -8376,7 +9889,7 @@ class DeskReservationCreate(Model):
     agreed_price: Money | None = None
     cancellation_policy: str | None = None
     """
-    The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
     """
     company_id: str | None = None
     """
@@ -8385,12 +9898,12 @@ class DeskReservationCreate(Model):
     """
     day_use: bool = False
     """
-    Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+    Whether the guests leave on the day of their arrival. The offer is for that night, and `payment_mode` is `at_hotel`. The price is an
     incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
     """
     deposit_due_on: date_aliased | None = None
     """
-    The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+    The last day to pay the deposit, from today to the check-in date. By default after the hotel's `transfer_days`.
     """
     enquiry_id: str | None = None
     """
@@ -8414,24 +9927,24 @@ class DeskReservationCreate(Model):
     """
     offer: str | None = None
     """
-    The sealed offer. Required without `stays`.
+    A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     """
     option_until: date_aliased | None = None
     """
     Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
-    offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+    offer, and accepts it as `payment_mode` says. A reservation for 0 is confirmed all the same.
     """
     override_reason: str | None = None
     """
     Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     """
-    payment: Literal["card", "at_hotel", "link", "deposit"] | str | None = None
+    payment_mode: Literal["card", "at_hotel", "link", "deposit"] | str | None = None
     """
     How a guest for whom staff books pays.
     """
-    payment_terms: str | None = None
+    payment_terms_name: str | None = None
     """
-    The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
     """
     portal: ReservationPortalCreate | None = None
     reference: str | None = None
@@ -8449,7 +9962,7 @@ class DeskReservationCreate(Model):
     """
     stays: list[StayCreate] | None = None
     """
-    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
     """
 
 
@@ -8472,7 +9985,7 @@ class Destination(Model):
     """
     id: str
     """
-    The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    The id. Pass that of a city or a region as `city` to `GET /v1/search/hotels`.
     """
     kind: Literal["city", "region", "hotel"] | str
     """
@@ -8514,11 +10027,12 @@ class DestinationPage(Model):
 class Dispute(Model):
     """
     A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
-
-    - `amount`: The disputed amount.
     """
 
-    amount: Money
+    amount: int
+    """
+    The disputed amount, in minor units.
+    """
     bank_reference: str
     """
     The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
@@ -8526,6 +10040,10 @@ class Dispute(Model):
     created_at: datetime
     """
     When it was opened.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217), such as `EUR`.
     """
     funds_withdrawn: bool
     """
@@ -8561,98 +10079,354 @@ class DisputeDecision(Model):
     )
     outcome: Literal["won", "lost"] | str
     """
-    How the bank has decided a dispute.
+    How the bank has decided a dispute: if it is `won`, the hotel keeps the money; if it is `lost`, the cardholder does.
     """
 
 
-class EventNight(Model):
+class EventAvailability(Model):
     """
-    A night of `availability` or `rates`.
+    The rooms of a type that can be sold.
     """
 
-    closed_to_arrival: bool | None = None
+    hotel_id: str
     """
-    No arrival on this day. Only of `rates`.
+    The hotel.
     """
-    closed_to_departure: bool | None = None
+    id: str
     """
-    No departure on this day. Only of `rates`.
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    nights: list[EventAvailabilityNight]
+    """
+    Consecutive nights that include those which have changed.
+    """
+    object: Literal["availability"]
+    """
+    The kind of object.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+
+
+class EventCompanyPayment(Model):
+    """
+    A company's payment, refund or write-off, or the reversal of one.
+
+    - `credit`: The part that settles no invoice.
+    """
+
+    amount: int
+    """
+    In minor units, and positive.
+    """
+    company_id: str
+    """
+    The company.
+    """
+    credit: Money
+    currency: str
+    """
+    The currency of `amount`.
+    """
+    entry_number: int
+    """
+    Its number in the company's account.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    invoice_ids: list[str]
+    """
+    The invoices that it settles.
+    """
+    kind: str
+    """
+    The kind of entry.
+    """
+    object: Literal["company_payment"]
+    """
+    The kind of object.
+    """
+    payment_method: str | None = None
+    """
+    How it was paid; absent if no money has moved.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+
+
+class EventInvoice(Model):
+    """
+    An invoice or a credit note, without its buyer and its lines.
+
+    - `open`: The part that is still to be paid.
+    - `paid`: The part that was paid when it was issued.
+    """
+
+    cancels_id: str | None = None
+    """
+    Of a credit note: the invoice that it cancels.
+    """
+    company_id: str | None = None
+    """
+    The company whose account it is for.
+    """
+    credit_note_id: str | None = None
+    """
+    Of an invoice: the credit note that has cancelled it.
+    """
+    due_on: date_aliased
+    """
+    The date by which it is to be paid.
+    """
+    folio_line_numbers: list[int]
+    """
+    The numbers of its charges on the folio.
+    """
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    issued_on: date_aliased
+    """
+    Its date.
+    """
+    kind: str
+    """
+    An invoice, or the credit note that cancels one.
+    """
+    number: str
+    """
+    Its number.
+    """
+    object: Literal["invoice"]
+    """
+    The kind of object.
+    """
+    open: Money
+    paid: Money
+    reservation_id: str | None = None
+    """
+    The reservation, unless it is for a company's account.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    total: Money
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+
+
+class EventPayment(Model):
+    """
+    A payment.
+
+    - `refunded`: The refunded amount; absent if nothing was refunded.
+    """
+
+    amount: int | None = None
+    """
+    In minor units; absent until it is known.
+    """
+    bank_reference: str | None = None
+    """
+    The bank's id of a payment by card.
+    """
+    created_at: datetime
+    """
+    When it was created.
+    """
+    currency: str | None = None
+    """
+    The currency of `amount`.
+    """
+    failure_code: str | None = None
+    """
+    Why it failed: the `code` of its `failure`.
+    """
+    hotel_id: str | None = None
+    """
+    The hotel; absent until the amount is known.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    invoice_id: str | None = None
+    """
+    The invoice that it was recorded for.
+    """
+    object: Literal["payment"]
+    """
+    The kind of object.
+    """
+    payment_method: str
+    """
+    How it is made.
+    """
+    refunded: Money | None = None
+    reservation_id: str
+    """
+    The reservation.
+    """
+    status: str
+    """
+    The status.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
+    """
+
+
+class EventRatesNight(Model):
+    """
+    The prices and restrictions of a night.
+    """
+
+    closed_to_arrival: bool
+    """
+    No arrival on this day.
+    """
+    closed_to_departure: bool
+    """
+    No departure on this day.
     """
     date: date_aliased
     """
     The date on which the night begins.
     """
-    min_stay: int | None = None
+    min_stay: int
     """
-    The minimum stay of guests who arrive on this day, in nights. Only of `rates`.
+    The minimum stay of guests who arrive on this day, in nights.
     """
-    prices: list[EventPrice] | None = None
+    prices: list[EventPrice]
     """
-    The prices of a room by rate plan. Only of `rates`.
+    The prices of a room by rate plan.
     """
     rate_plan_restrictions: list[RatePlanRestriction] | None = None
     """
-    The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
-    """
-    rooms_left: int | None = None
-    """
-    The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
+    The further restrictions of single rate plans; absent if there are none.
     """
 
 
-class ExportedPayment(Model):
+class EventReservation(Model):
     """
-    A payment in an export.
+    A reservation, without its guests.
+
+    - `balance`: The balance of its folio.
+    - `paid`: Payments less refunds.
+    - `payment_requested`: The amount that the guest was mailed a payment link for, while it is unpaid.
+    - `total`: The total price.
     """
 
-    amount: Money | None = None
-    bank_reference: str | None = None
+    balance: Balance
+    check_in: date_aliased
     """
-    The bank's id of a payment by card
+    The date of its first night.
+    """
+    check_out: date_aliased
+    """
+    The day after its last night.
     """
     created_at: datetime
     """
-    When it was started
+    When it was created.
     """
-    email: str | None = None
+    guests: int
     """
-    The guest's address at the time
+    The number of guests.
+    """
+    hold_expires_at: datetime | None = None
+    """
+    When its hold ends; only while held.
+    """
+    hotel_id: str
+    """
+    The hotel.
     """
     id: str
     """
-    `pay_…`
+    Unique among all objects of this server, and the same in each event of the object.
     """
-    invoice_id: str | None = None
+    object: Literal["reservation"]
     """
-    The invoice that it was recorded for
+    The kind of object.
     """
-    method: str
+    paid: Money
+    payment_id: str | None = None
     """
-    How it was paid
+    The open payment, or the one that succeeded.
     """
-    method_name: str | None = None
+    payment_requested: Money | None = None
+    rate_plan_id: str
     """
-    The masked card, or the method at the hotel
+    The rate plan.
     """
-    name: str
+    reference: str | None = None
     """
-    The guest's name on the receipt
+    The booker's own reference.
     """
-    notes: list[str]
+    room_type_id: str
     """
-    The words of staff about its refunds
+    The room type; for different rooms, of the first.
     """
-    receipt_number: str | None = None
+    room_type_ids: list[str] | None = None
     """
-    Present if the payment has succeeded
+    The type of each room; absent if all are of `room_type_id`.
     """
-    refunds: list[Money]
+    rooms: int
     """
-    The amounts of its refunds
+    The number of rooms.
     """
-    reservation_id: str
+    status: str
     """
-    `rsv_…`
+    The status.
+    """
+    stays: list[EventStayOutline]
+    """
+    One for each room.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
+    total: Money
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+    version: int
+    """
+    The version, as in its `ETag`.
     """
 
 
@@ -8671,19 +10445,19 @@ class ExternalAmountCorrect(Model):
     Its whole new value in minor units, and not the difference. It can be 0.
     """
     kind: (
-        Literal["collected", "fee", "commission", "paid_before", "paid_back_in_cash", "paid_back_by_transfer", "paid"]
+        Literal["fee", "collected", "commission", "paid_before", "paid_back_in_cash", "paid_back_by_transfer", "paid"]
         | str
     )
     """
     An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
     `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
-    which the property has paid back.
+    which the hotel has paid back.
     """
 
 
 class ExtraTax(Model):
     """
-    The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+    The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
     have it. Responses have all members.
 
     - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
@@ -8691,7 +10465,7 @@ class ExtraTax(Model):
 
     id: str | None = None
     """
-    The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
     """
     included: bool = False
     """
@@ -8713,7 +10487,7 @@ class ExtraTax(Model):
 
 class ExtraTaxOrNull(Model):
     """
-    The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+    The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
     have it. Responses have all members.
 
     - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
@@ -8721,7 +10495,7 @@ class ExtraTaxOrNull(Model):
 
     id: str | None = None
     """
-    The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+    The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
     """
     included: bool = False
     """
@@ -8746,7 +10520,7 @@ class ExtraUpdate(Model):
     Changes. Absent members are unchanged.
 
     - `per`: The unit.
-    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
     """
 
     amount: int | None = None
@@ -8764,7 +10538,7 @@ class ExtraUpdate(Model):
     """
     name: str | None = None
     """
-    The name that guests see; unique within the property.
+    The name that guests see; unique within the hotel.
     """
     per: Literal["stay", "night", "person", "person_night"] | str | None = None
     """
@@ -8781,13 +10555,15 @@ class Finding(Model):
     """
     A difference between the bank, payments and reservations.
 
-    - `amount`: The captured amount, if the payment is known.
     - `kind`: The kind of difference.
     - `outcome`: How it ended; absent while it is open.
     - `refunded`: The part of it that is refunded, or being refunded.
     """
 
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    The captured amount in minor units, if the payment is known.
+    """
     booking_number: str
     """
     The number by which the guest knows the booking.
@@ -8799,6 +10575,10 @@ class Finding(Model):
     check_out: date_aliased | None = None
     """
     The day of departure.
+    """
+    currency: str | None = None
+    """
+    The currency of `amount` (ISO 4217), such as `EUR`.
     """
     ended_at: datetime | None = None
     """
@@ -8893,6 +10673,37 @@ class FindingPage(Model):
     """
 
 
+class FolioRouting(Model):
+    """
+    The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+
+    - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
+    - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    """
+
+    other_charges: RoutingPayer
+    room_charges: RoutingPayer
+
+
+class FolioRoutingCreate(Model):
+    """
+    The payers of new charges.
+
+    - `other_charges`: Chosen extras, incidentals, and taxes that are paid at the hotel.
+    - `room_charges`: Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    move_lines: bool = False
+    """
+    Whether the charges that are on no valid invoice move to these payers too.
+    """
+    other_charges: RoutingPayer
+    room_charges: RoutingPayer
+
+
 class FolioTax(Model):
     """
     A tax in a line of a folio.
@@ -8920,12 +10731,154 @@ class FolioTax(Model):
     """
 
 
+class GuestCreatedEvent(Model):
+    """
+    The record of a guest was added.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: GuestEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["guest.created"]
+    """
+    The event type.
+    """
+
+
+class GuestDeletedEvent(Model):
+    """
+    The record of a guest was erased, or its only reservation has another guest now.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: GuestEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["guest.deleted"]
+    """
+    The event type.
+    """
+
+
+class HeadCount(Model):
+    """
+    The guests of one stay on one night.
+
+    - `meal_plan`: The meals in their rate.
+    - `status`: That of the stay.
+    """
+
+    adults: int
+    """
+    The number of adults.
+    """
+    child_count: int
+    """
+    With infants.
+    """
+    cots: int
+    """
+    One for each infant, up to the number that the room type has.
+    """
+    departs: bool
+    """
+    Whether it is their last night.
+    """
+    extras: list[HeadCountExtra]
+    """
+    Those that were chosen by the night, such as breakfast.
+    """
+    guest_name: str | None = None
+    """
+    Only with `reservations:read`.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    requests: str | None = None
+    """
+    The special requests of the booking. Only with `reservations:read`.
+    """
+    room_id: str | None = None
+    """
+    Absent if the stay has no room.
+    """
+    room_type_name: str
+    """
+    The name under which the room was booked.
+    """
+    status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str
+    """
+    The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+    hold has expired.
+    """
+    stay_id: str | None = None
+    """
+    Only with `reservations:read`.
+    """
+
+
+class HeadCounts(Model):
+    """
+    The people in a hotel on one night.
+    """
+
+    stays: list[HeadCount]
+    """
+    One for each stay, whether or not its guests have arrived.
+    """
+
+
+class HotelCreatedEvent(Model):
+    """
+    A hotel was added.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: HotelEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["hotel.created"]
+    """
+    The event type.
+    """
+
+
 class HotelItem(Model):
     """
     A hotel in a list. If the request has dates, it includes the cheapest offer.
 
-    - `from`: The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
-    - `offer`: The cheapest offer. Omitted if the request has no dates.
+    - `cheapest_offer`: The cheapest offer. Omitted if the request has no dates.
+    - `from_price`: The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
     - `total`: The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
     """
 
@@ -8941,6 +10894,7 @@ class HotelItem(Model):
     """
     Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a distance.
     """
+    cheapest_offer: CheapestOffer | None = None
     city: str
     """
     The name of the city.
@@ -8961,7 +10915,7 @@ class HotelItem(Model):
     """
     The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
     """
-    from_: Money
+    from_price: Money
     id: str
     """
     The id.
@@ -8978,7 +10932,6 @@ class HotelItem(Model):
     """
     The name.
     """
-    offer: CheapestOffer | None = None
     photos: list[str]
     """
     The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another one.
@@ -9002,15 +10955,14 @@ class HotelList(Model):
     """
     A page of hotels.
 
-    - `city`: The city that was searched. Omitted for a region and for `near`.
-    - `region`: The region that was searched, if `city` named one.
+    - `searched_city`: The city that was searched. Omitted for a region and for `near`.
+    - `searched_region`: The region that was searched, if `city` named one.
     """
 
     as_of: datetime
     """
     The time of the newest change of availability, prices or hotels that this list includes.
     """
-    city: City | None = None
     count: int | None = None
     """
     The number of hotels on all pages. Omitted if the request has no `count=true`.
@@ -9031,7 +10983,8 @@ class HotelList(Model):
     """
     The cursor of the next page. Null on the last page.
     """
-    region: Destination | None = None
+    searched_city: City | None = None
+    searched_region: Destination | None = None
 
 
 class HotelNight(Model):
@@ -9107,7 +11060,7 @@ class HotelStay(Model):
     """
     id: str
     """
-    Unique within the reservation.
+    `sty_…`
     """
     reservation_id: str
     """
@@ -9170,7 +11123,7 @@ class IdentityDocument(Model):
     """
     number: str
     """
-    Its number. Without `desk:write` or `exports:read` at the property, or without a recent sign-in, it is read as `***` and at most
+    Its number. Without `desk:write` or `exports:read` at the hotel, or without a recent sign-in, it is read as `***` and at most
     its last three characters. Sending that back keeps the stored number.
     """
     support_number: str | None = None
@@ -9189,7 +11142,7 @@ class ImportResult(Model):
 
     hotel_id: str | None = None
     """
-    The property's id, if the item could be read.
+    The hotel's id, if the item could be read.
     """
     line: int
     """
@@ -9198,13 +11151,13 @@ class ImportResult(Model):
     problem: ImportProblem | None = None
     reference: str | None = None
     """
-    The property's reference, if the item could be read.
+    The hotel's reference, if the item could be read.
     """
     status: Literal["created", "updated", "unchanged", "failed"] | str
     """
     The outcome of an item.
     """
-    warnings: list[PropertyWarning] | None = None
+    warnings: list[HotelWarning] | None = None
     """
     Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
     """
@@ -9217,7 +11170,7 @@ class ImportResults(Model):
 
     created: int
     """
-    How many properties were created.
+    How many hotels were created.
     """
     failed: int
     """
@@ -9229,11 +11182,11 @@ class ImportResults(Model):
     """
     unchanged: int
     """
-    How many properties were already as described.
+    How many hotels were already as described.
     """
     updated: int
     """
-    How many properties were updated.
+    How many hotels were updated.
     """
 
 
@@ -9260,7 +11213,7 @@ class InexpressibleRule(Model):
 
 class Invitation(Model):
     """
-    An invitation to the staff of a property.
+    An invitation to the staff of a hotel.
 
     - `role`: The role that it gives
     """
@@ -9296,6 +11249,38 @@ class InvitationCreate(Model):
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
     The role of a member of staff at a property.
+    """
+
+
+class InvoiceEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventInvoice
+
+
+class InvoiceUpdatedEvent(Model):
+    """
+    The open amount of an invoice changed, a credit note cancelled it, or its buyer was erased.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: InvoiceEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["invoice.updated"]
+    """
+    The event type.
     """
 
 
@@ -9357,6 +11342,21 @@ class JournalEntryPage(Model):
     """
 
 
+class Minibar(Model):
+    """
+    The minibar of a room.
+    """
+
+    articles: list[MinibarArticle]
+    """
+    The articles that can be posted.
+    """
+    stays: list[MinibarStay]
+    """
+    Those that can be charged: of guests who are in the room, or have left it today. The earliest is first.
+    """
+
+
 class NamedCancellationRule(Model):
     """
     A cancellation policy that rate plans choose by its name.
@@ -9367,7 +11367,7 @@ class NamedCancellationRule(Model):
     cancellation: CancellationRule
     name: str
     """
-    Unique within the property. Guests do not see it.
+    Unique within the hotel. Guests do not see it.
     """
 
 
@@ -9380,7 +11380,7 @@ class NamedPaymentRule(Model):
 
     name: str
     """
-    Unique within the property. Guests do not see it.
+    Unique within the hotel. Guests do not see it.
     """
     payment: PaymentRule
 
@@ -9527,7 +11527,7 @@ class OAuthClient(Model):
     """
     Grant types that the client can use.
     """
-    hotels: list[str]
+    hotel_ids: list[str]
     """
     Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
     """
@@ -9583,7 +11583,7 @@ class OAuthClientCreate(Model):
     Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
     `authorization_code` and `refresh_token` with redirect URIs.
     """
-    hotels: list[str] | None = None
+    hotel_ids: list[str] | None = None
     """
     Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
     and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
@@ -9647,7 +11647,7 @@ class OfferPayment(Model):
     When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 
     - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
-    - `now`: The amount that confirms the booking.
+    - `due_now`: The amount that confirms the booking.
     """
 
     by_transfer: bool | None = None
@@ -9658,21 +11658,21 @@ class OfferPayment(Model):
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
+    due_now: Money
     later: list[ScheduledCharge] | None = None
     """
     The later charges of the saved card. Omitted if there are none.
     """
-    now: Money
     transfer_days: int | None = None
     """
-    Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+    Present if `due_now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
     `by_transfer`.
     """
 
 
 class OriginalRecord(Model):
     """
-    A record of a property, in the form that an import takes over.
+    A record of a hotel, in the form that an import takes over.
     """
 
     kind: Literal["books", "company", "guest", "block", "reservation", "account_entry", "cash_entry", "sale"] | str
@@ -9817,7 +11817,7 @@ class Payer(Model):
     """
     stay_id: str | None = None
     """
-    Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+    Of a `guest`: the stay.
     """
 
 
@@ -9825,9 +11825,6 @@ class PaymentCreate(Model):
     """
     A payment to start.
 
-    - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
-    any amount above 0.
     - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
     `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
     """
@@ -9835,7 +11832,12 @@ class PaymentCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    A part of the balance of a confirmed reservation, in minor units of its currency. By default all that is due; taxes that are paid
+    at the hotel are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in
+    full. Staff can enter any amount above 0.
+    """
     invoice_id: str | None = None
     """
     For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
@@ -9863,23 +11865,150 @@ class PaymentCreate(Model):
     """
 
 
+class PaymentEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventPayment
+
+
+class PaymentFailedEvent(Model):
+    """
+    A payment ended without money.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.failed"]
+    """
+    The event type.
+    """
+
+
 class PaymentRequest(Model):
     """
     An amount that the guest was asked to pay.
 
-    - `amount`: The part that is still unpaid.
     - `reason`: Why it was mailed.
     """
 
-    amount: Money
+    amount: int
+    """
+    The part that is still unpaid, in minor units.
+    """
     at: datetime
     """
     When the link was mailed.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217).
     """
     reason: Literal["staff", "no_card", "charge_failed", "authentication_required", "not_agreed"] | str
     """
     Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
     to a charge of this amount.
+    """
+
+
+class PaymentRequiresActionEvent(Model):
+    """
+    The guest has to authenticate a payment (3-D Secure).
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.requires_action"]
+    """
+    The event type.
+    """
+
+
+class PaymentSettings(Model):
+    """
+    The settings for a card form of your own.
+
+    - `mode`: The bank. Money moves in the mode `live` only.
+    """
+
+    mode: Literal["sandbox", "test", "live", "none"] | str
+    """
+    The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+    """
+    publishable_key: str | None = None
+    """
+    The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It is no secret.
+    """
+
+
+class PaymentSucceededEvent(Model):
+    """
+    A payment was received.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.succeeded"]
+    """
+    The event type.
+    """
+
+
+class PaymentUpdatedEvent(Model):
+    """
+    Any other change of a payment's status or of its refunded amount.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.updated"]
+    """
+    The event type.
     """
 
 
@@ -10052,7 +12181,7 @@ class RatePlan(Model):
 
 class ReceivablesReport(Model):
     """
-    The open items of all companies of a property.
+    The open items of all companies of a hotel.
 
     - `ages`: The sums of all companies.
     """
@@ -10127,10 +12256,17 @@ class Refund(Model):
     A refund.
     """
 
-    amount: Money
+    amount: int
+    """
+    In minor units.
+    """
     created_at: datetime
     """
     When it was requested.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217), such as `EUR`.
     """
     id: str
     """
@@ -10158,7 +12294,7 @@ class Refund(Model):
     """
     settled_with: str | None = None
     """
-    The `method` with which it was settled.
+    The payment method with which it was settled.
     """
     status: Literal["pending", "succeeded", "failed"] | str
     """
@@ -10170,9 +12306,33 @@ class Refund(Model):
     """
 
 
+class RefundCreatedEvent(Model):
+    """
+    A refund began.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RefundEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["refund.created"]
+    """
+    The event type.
+    """
+
+
 class RegisteredPerson(Model):
     """
-    A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+    A person in the guest register. The hotel's `guest_register` decides which details are required; the others are not stored.
 
     - `home`: The home address. Absent: that of the first person.
     """
@@ -10372,7 +12532,7 @@ class ReservationCreate(Model):
     invoice_address: InvoiceAddress | None = None
     offer: str | None = None
     """
-    The sealed offer. Required without `stays`.
+    A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     """
     reference: str | None = None
     """
@@ -10388,7 +12548,39 @@ class ReservationCreate(Model):
     """
     stays: list[StayCreate] | None = None
     """
-    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
+    """
+
+
+class ReservationEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventReservation
+
+
+class ReservationExpiredEvent(Model):
+    """
+    A hold ended without payment.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.expired"]
+    """
+    The event type.
     """
 
 
@@ -10425,16 +12617,40 @@ class ReservationMessage(Model):
     """
 
 
+class ReservationNoShowEvent(Model):
+    """
+    All stays of a reservation are no-shows.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.no_show"]
+    """
+    The event type.
+    """
+
+
 class ReservationPayment(Model):
     """
     When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
 
     - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
     `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
-    - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+    - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `due_now`.
     - `due`: The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
-    - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
-    - `request`: Present while a payment link that the guest was mailed is unpaid.
+    - `due_now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+    - `open_request`: Present while a payment link that the guest was mailed is unpaid.
     """
 
     awaits: Literal["payment", "card", "email_code", "confirmation"] | str | None = None
@@ -10450,12 +12666,12 @@ class ReservationPayment(Model):
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
+    due_now: Money
     later: list[ScheduledCharge] | None = None
     """
     The later charges of the saved card. Omitted if there are none.
     """
-    now: Money
-    request: PaymentRequest | None = None
+    open_request: PaymentRequest | None = None
     url: str | None = None
     """
     The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
@@ -10488,7 +12704,7 @@ class ReservationStay(Model):
     """
     guest_id: str | None = None
     """
-    The record of `guest_name` at the property, like `guest_id` of the reservation.
+    The record of `guest_name` at the hotel, like `guest_id` of the reservation.
     """
     guest_name: str | None = None
     """
@@ -10496,7 +12712,7 @@ class ReservationStay(Model):
     """
     id: str
     """
-    Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+    `sty_…`. A change keeps the ids of the rooms that it keeps.
     """
     nights: list[StayNight]
     """
@@ -10519,7 +12735,7 @@ class ReservationStay(Model):
 
 class ReservationStaysCreate(Model):
     """
-    The rooms to add.
+    The rooms to book.
     """
 
     model_config = ConfigDict(
@@ -10527,17 +12743,17 @@ class ReservationStaysCreate(Model):
     )
     offer: str | None = None
     """
-    A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
     """
     stays: list[StayCreate] | None = None
     """
-    In place of `offer`: up to ten offers, each with the name of its guest.
+    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
     """
 
 
 class ReservationUpdate(Model):
     """
-    Changes to a reservation. Absent fields are unchanged.
+    Changes. Absent members are unchanged.
 
     - `guest`: Changes to the guest's details.
     - `invoice_address`: Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
@@ -10557,6 +12773,46 @@ class ReservationUpdate(Model):
     stays: list[StayUpdate] | None = None
     """
     The names of the guests in these rooms. Other rooms are unchanged.
+    """
+
+
+class ReservationUpdatedEvent(Model):
+    """
+    Any other change of a reservation, such as guest details, an extended hold or a refund.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.updated"]
+    """
+    The event type.
+    """
+
+
+class ReservationWarning(Model):
+    """
+    A circumstance that did not prevent a request.
+
+    - `code`: Its kind.
+    """
+
+    code: (
+        Literal["no_room", "room_occupied", "room_dirty", "open_balance", "overbooked", "old_revision", "not_applied"]
+        | str
+    )
+    """
+    The kind of a warning.
     """
 
 
@@ -10585,13 +12841,13 @@ class Review(Model):
     """
     The id.
     """
-    rating: int
-    """
-    How the guest rates the stay, from 1 to 10.
-    """
     rejected_because: str | None = None
     """
     Why it is not published. Only for rejected reviews.
+    """
+    score: int
+    """
+    How the guest rates the stay, from 1 to 10.
     """
     status: Literal["pending", "published", "rejected"] | str
     """
@@ -10636,7 +12892,7 @@ class ReviewPage(Model):
 
 class Room(Model):
     """
-    A numbered room on the property's business date.
+    A numbered room on the hotel's business date.
 
     - `condition`: A check-out and each night in the room make it `dirty`.
     """
@@ -10688,6 +12944,54 @@ class Room(Model):
     updated_at: datetime
     """
     When it was last changed, or its condition set.
+    """
+
+
+class RoomCreatedEvent(Model):
+    """
+    A numbered room was added.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RoomEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["room.created"]
+    """
+    The event type.
+    """
+
+
+class RoomDeletedEvent(Model):
+    """
+    A numbered room was removed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: RoomEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["room.deleted"]
+    """
+    The event type.
     """
 
 
@@ -10821,9 +13125,33 @@ class SaleCreate(Model):
     """
     The items that are sold.
     """
-    method: str
+    payment_method: str
     """
-    `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+    `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
+    """
+
+
+class SaleCreatedEvent(Model):
+    """
+    A sale without a booking was recorded.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: SaleEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["sale.created"]
+    """
+    The event type.
     """
 
 
@@ -10894,9 +13222,9 @@ class SeasonalAmount(Model):
     """
     The price of a room for a night, in minor units.
     """
-    season: str | None = None
+    season_name: str | None = None
     """
-    The name of one of the property's `seasons`, in place of dates and weekdays.
+    The name of one of the hotel's `seasons`, in place of dates and weekdays.
     """
     valid_from: date_aliased | None = None
     """
@@ -10974,7 +13302,7 @@ class StaffMember(Model):
     """
     name: str
     """
-    The name that the property keeps
+    The name that the hotel keeps
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
@@ -11004,15 +13332,39 @@ class StaffMemberUpdate(Model):
     """
 
 
+class StayCancelledEvent(Model):
+    """
+    A stay was cancelled alone, or with its reservation while it was in house or had a door.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: StayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["stay.cancelled"]
+    """
+    The event type.
+    """
+
+
 class StayChange(Model):
     """
     A change of the stay, and its cost.
 
     - `discount_used`: The discounts that lapse with the nights that are given up. They are deducted from the refund.
     - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
+    - `fee`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
-    - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     - `refundable`: The amount refunded to the guest.
     - `status`: `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
     stay.
@@ -11030,6 +13382,7 @@ class StayChange(Model):
     """
     discount_used: Money | None = None
     due_at_hotel: Money | None = None
+    fee: Money | None = None
     guests: int
     """
     The number of guests.
@@ -11039,7 +13392,6 @@ class StayChange(Model):
     Until when it has to be paid. Then the reservation stays as it was.
     """
     payable: Money
-    penalty: Money | None = None
     rate_plan_name: str
     """
     The name of the rate plan.
@@ -11059,6 +13411,54 @@ class StayChange(Model):
     """
     total: Money
     total_before: Money
+
+
+class StayCheckedInEvent(Model):
+    """
+    The guests of a room have arrived, or their check-out was undone.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: StayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["stay.checked_in"]
+    """
+    The event type.
+    """
+
+
+class StayCheckedOutEvent(Model):
+    """
+    The guests of a room have left.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: StayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["stay.checked_out"]
+    """
+    The event type.
+    """
 
 
 class StayRestriction(Model):
@@ -11100,7 +13500,7 @@ class StayRestriction(Model):
 
 class TapeChart(Model):
     """
-    The rooms of a property, and their stays.
+    The rooms of a hotel, and their stays.
     """
 
     bars: list[TapeChartBar]
@@ -11111,7 +13511,7 @@ class TapeChart(Model):
     """
     The nights without a stay that portals have closed, each under one feed.
     """
-    rooms: list[Room]
+    numbered_rooms: list[Room]
     """
     By number.
     """
@@ -11189,7 +13589,7 @@ class TouristTax(Model):
     """
     id: str | None = None
     """
-    Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+    Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name.
     Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
     """
     max_nights: int | None = None
@@ -11207,6 +13607,100 @@ class TouristTax(Model):
     valid_until: date_aliased | None = None
     """
     The last night for which it is due.
+    """
+
+
+class UninvoicedPayer(Model):
+    """
+    The charges of one payer that are on no valid invoice.
+
+    - `missing_detail`: The first detail that an invoice without a `buyer` would lack.
+    - `simplified_total_max`: With `buyer_address`: the greatest total of a simplified invoice in the hotel's country.
+    - `total`: Their sum.
+    """
+
+    missing_detail: Literal["hotel_vat_id", "buyer_address"] | str | None = None
+    """
+    A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+    """
+    payer: Payer
+    simplified_total_max: Money | None = None
+    total: Balance
+    withheld: bool
+    """
+    Whether the automatic invoice was withheld, because it would have been invalid.
+    """
+
+
+class UnknownEvent(Model):
+    """
+    An event of a type that this version of the SDK does not know.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: UnknownEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: str
+    """
+    The type of the event.
+    """
+
+
+class UserCreatedEvent(Model):
+    """
+    An account was opened.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: UserEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["user.created"]
+    """
+    The event type.
+    """
+
+
+class UserDeletedEvent(Model):
+    """
+    An account was closed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: UserEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["user.deleted"]
+    """
+    The event type.
     """
 
 
@@ -11338,9 +13832,8 @@ class WebhookEndpointPage(Model):
 
 class WriteOffCreate(Model):
     """
-    A part of a guest's balance that the property gives up.
+    A part of a guest's balance that the hotel gives up.
 
-    - `amount`: At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
     - `kind`: The expense.
     - `payer`: The booker or a guest. By default the only one with a balance, or else the booker.
     """
@@ -11348,7 +13841,10 @@ class WriteOffCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: Money
+    amount: int
+    """
+    In minor units, and at most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+    """
     kind: Literal["bad_debt", "bank_fee", "rounding"] | str
     """
     The expense of a write-off. Stored: variants are only appended.
@@ -11362,7 +13858,7 @@ class WriteOffCreate(Model):
 
 class Ari(Model):
     """
-    The availability, rates and restrictions of a property.
+    The availability, rates and restrictions of a hotel.
     """
 
     currency: str
@@ -11385,7 +13881,7 @@ class Article(Model):
 
     - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
     with any amount.
-    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
     """
 
     amount: int
@@ -11403,7 +13899,7 @@ class Article(Model):
     """
     name: str
     """
-    The name on bills; unique among the property's articles and extras.
+    The name on bills; unique among the hotel's articles and extras.
     """
     tax: ExtraTax | None = None
 
@@ -11414,7 +13910,7 @@ class ArticleCreate(Model):
 
     - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
     with any amount.
-    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
     """
 
     model_config = ConfigDict(
@@ -11435,9 +13931,89 @@ class ArticleCreate(Model):
     """
     name: str
     """
-    The name on bills; unique among the property's articles and extras.
+    The name on bills; unique among the hotel's articles and extras.
     """
     tax: ExtraTax | None = None
+
+
+class AvailabilityEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventAvailability
+
+
+class AvailabilityUpdatedEvent(Model):
+    """
+    The number of rooms for sale changed on some nights.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: AvailabilityEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["availability.updated"]
+    """
+    The event type.
+    """
+
+
+class BlockCreatedEvent(Model):
+    """
+    A block was added.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: BlockEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["block.created"]
+    """
+    The event type.
+    """
+
+
+class BusinessDayClosedEvent(Model):
+    """
+    The night audit has sealed a day of the books.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: BusinessDayEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["business_day.closed"]
+    """
+    The event type.
+    """
 
 
 class ChannelConnection(Model):
@@ -11484,7 +14060,7 @@ class ChannelConnection(Model):
     failure: ChannelFailure | None = None
     listings: list[ChannelListing]
     """
-    The properties of the account at the channel manager, as they were last read.
+    The listings of the account at the channel manager, as they were last read.
     """
     mapping: ChannelMapping | None = None
     omitted_count: int
@@ -11505,7 +14081,7 @@ class ChannelConnectionUpdate(Model):
     """
     Changes. Absent members are unchanged.
 
-    - `mapping`: Replaces the whole mapping. Its property changes only while the connection is off.
+    - `mapping`: Replaces the whole mapping. Its listing changes only while the connection is off.
     """
 
     active: bool | None = None
@@ -11529,7 +14105,7 @@ class ChannelPreview(Model):
     The currency of the amounts.
     """
     mapping: ChannelMapping
-    rooms: list[ChannelPreviewRoom]
+    room_previews: list[ChannelPreviewRoom]
     """
     The mapped rooms.
     """
@@ -11586,11 +14162,11 @@ class ChannelReservation(Model):
     - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
     - `commission`: The portal's commission. It is credited to the portal's account.
     - `guest`: The guest. No mail is sent.
-    - `included_tourist_tax`: The tourist tax within the totals. It replaces the property's own.
-    - `paid`: The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+    - `included_tourist_tax`: The tourist tax within the totals. It replaces the hotel's own.
+    - `paid`: The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
     - `status`: Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
     - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
-    and the totals do not contain it. By default it is as in the property's own prices.
+    and the totals do not contain it. By default it is as in the hotel's own prices.
     - `virtual_card_total`: The amount on that card, if it is not the total.
     """
 
@@ -11615,7 +14191,7 @@ class ChannelReservation(Model):
     """
     Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
     """
-    status: Literal["confirmed", "cancelled", "requested", "no_show"] | str
+    status: Literal["requested", "confirmed", "cancelled", "no_show"] | str
     """
     The status of a reservation at its portal.
     """
@@ -11818,6 +14394,62 @@ class CompanyAccount(Model):
     unsettled_total: Balance
 
 
+class CompanyCreatedEvent(Model):
+    """
+    A company was added.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: CompanyEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["company.created"]
+    """
+    The event type.
+    """
+
+
+class CompanyPaymentEventData(Model):
+    """
+    The object after the event.
+    """
+
+    object: EventCompanyPayment
+
+
+class CompanyPaymentUpdatedEvent(Model):
+    """
+    A company's payment settles other invoices, or was refunded or reversed.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: CompanyPaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["company_payment.updated"]
+    """
+    The event type.
+    """
+
+
 class EventFolioLine(Model):
     """
     A line of a folio, without its description.
@@ -11837,26 +14469,26 @@ class EventFolioLine(Model):
     """
     As on the folio, such as `room_night` or `payment`.
     """
-    moved_from: int | None = None
+    line_number: int
     """
-    Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    Counts the lines of the folio, from 1.
+    """
+    moved_from_line_number: int | None = None
+    """
+    Of the reversal and the copy by which a charge has moved to another payer: the charge's first line.
     """
     net_amount: int
     """
     `amount` without its taxes.
-    """
-    number: int
-    """
-    Counts the lines of the folio, from 1.
     """
     payer: Payer
     payment_id: str | None = None
     """
     The payment, of a payment or a refund.
     """
-    reverses: int | None = None
+    reverses_line_number: int | None = None
     """
-    The number of the line that this one reverses.
+    The line that this one reverses.
     """
     stay_id: str | None = None
     """
@@ -11864,222 +14496,38 @@ class EventFolioLine(Model):
     """
 
 
-class EventObject(Model):
+class EventRates(Model):
     """
-    The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
-    personal data of guests. Which members are present depends on `object`.
-
-    - `amount`: The amount of a payment, a refund or a sale.
-    - `balance`: The balance of a reservation or a folio.
-    - `credit`: The part of a `company_payment` that settles no invoice.
-    - `open`: The part of an invoice that is still to be paid.
-    - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
-    - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
-    - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
-    - `total`: The total price of a reservation, or the total of an invoice.
+    The prices and restrictions of a room type.
     """
 
-    active: bool | None = None
+    currency: str
     """
-    Whether a hotel can be booked, or a company can get new reservations.
+    The currency of the prices.
     """
-    amount: Money | None = None
-    balance: Balance | None = None
-    bank_reference: str | None = None
-    """
-    The bank's id of a payment by card.
-    """
-    cancels_id: str | None = None
-    """
-    Of a credit note: the invoice that it cancels.
-    """
-    check_in: date_aliased | None = None
-    """
-    The check-in date of a reservation or a stay, or the first of a block.
-    """
-    check_out: date_aliased | None = None
-    """
-    The check-out date of a reservation or a stay, or the last of a block.
-    """
-    company_id: str | None = None
-    """
-    The company of an invoice or of a `company_payment`.
-    """
-    condition: str | None = None
-    """
-    The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
-    """
-    created_at: datetime | None = None
-    """
-    When the resource was created.
-    """
-    credit: Money | None = None
-    credit_note_id: str | None = None
-    """
-    Of an invoice: the credit note that has cancelled it.
-    """
-    currency: str | None = None
-    """
-    The currency of the prices of `rates`.
-    """
-    cut_off: date_aliased | None = None
-    """
-    The last day on which a block keeps its rooms.
-    """
-    date: date_aliased | None = None
-    """
-    The date of a `business_day`.
-    """
-    due_on: date_aliased | None = None
-    """
-    The date by which an invoice is to be paid.
-    """
-    entry_count: int | None = None
-    """
-    The number of its entries in the journal.
-    """
-    entry_number: int | None = None
-    """
-    The number of a `company_payment` in the company's account.
-    """
-    failure_code: str | None = None
-    """
-    Why a payment failed: the `code` of its `failure`.
-    """
-    folio_lines: list[int] | None = None
-    """
-    The numbers of an invoice's charges on the folio.
-    """
-    guests: int | None = None
-    """
-    The number of guests of a reservation.
-    """
-    hash: str | None = None
-    """
-    SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
-    """
-    hold_expires_at: datetime | None = None
-    """
-    When the hold of a reservation ends; only while held.
-    """
-    hotel_id: str | None = None
+    hotel_id: str
     """
     The hotel.
     """
-    id: str | None = None
+    id: str
     """
-    The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates` and `feed`.
+    Unique among all objects of this server, and the same in each event of the object.
     """
-    invoice_id: str | None = None
+    nights: list[EventRatesNight]
     """
-    The invoice that a payment was recorded for.
+    Consecutive nights that include those which have changed.
     """
-    invoice_ids: list[str] | None = None
+    object: Literal["rates"]
     """
-    The invoices that a `company_payment` settles.
+    The kind of object.
     """
-    issued_on: date_aliased | None = None
-    """
-    The date of an invoice.
-    """
-    kind: str | None = None
-    """
-    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
-    `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
-    """
-    lines: list[EventFolioLine] | None = None
-    """
-    The new lines of a folio, in the currency of its `balance`.
-    """
-    merged_into_id: str | None = None
-    """
-    Of a guest who was a duplicate: the guest who stays.
-    """
-    method: str | None = None
-    """
-    How a payment is made.
-    """
-    missing_since: datetime | None = None
-    """
-    Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
-    """
-    nights: list[EventNight] | None = None
-    """
-    The nights of `availability` and `rates`.
-    """
-    number: str | None = None
-    """
-    The number of an invoice or a room.
-    """
-    object: str
-    """
-    The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-    `company`, `company_payment`, `sale`, `business_day`, `webhook_endpoint` or `feed`.
-    """
-    open: Money | None = None
-    outages: list[EventOutage] | None = None
-    """
-    The periods in which a room is out of order.
-    """
-    paid: Money | None = None
-    payment_id: str | None = None
-    """
-    The payment of a refund; of a reservation the open payment, or the one that succeeded.
-    """
-    payment_requested: Money | None = None
-    rate_plan_id: str | None = None
-    """
-    The rate plan of a reservation.
-    """
-    reference: str | None = None
-    """
-    The owner's reference of a hotel, or the booker's of a reservation.
-    """
-    refunded: Money | None = None
-    reservation_id: str | None = None
-    """
-    The reservation of a stay, folio, invoice, payment or refund.
-    """
-    room_id: str | None = None
-    """
-    Of a stay: the numbered room that its guests are in, or have just left.
-    """
-    room_number: str | None = None
-    """
-    The number of that room.
-    """
-    room_type_id: str | None = None
+    room_type_id: str
     """
     The room type.
     """
-    room_type_ids: list[str] | None = None
+    test: bool
     """
-    The type of each room of a reservation; absent if all are of `room_type_id`.
-    """
-    rooms: int | None = None
-    """
-    The number of rooms of a reservation.
-    """
-    sale_number: int | None = None
-    """
-    The number of a `sale`.
-    """
-    status: str | None = None
-    """
-    The status of a reservation, stay, block, payment or refund.
-    """
-    stays: list[EventStay] | None = None
-    """
-    The rooms of a reservation.
-    """
-    total: Money | None = None
-    updated_at: datetime | None = None
-    """
-    When a reservation, an invoice or a room was last changed.
-    """
-    version: int | None = None
-    """
-    The version of the resource, as in its `ETag`; for a stay, that of its reservation.
+    Whether it is a test: as the event's `test`.
     """
 
 
@@ -12127,7 +14575,7 @@ class ExportedReservation(Model):
     """
     The guest's earlier addresses
     """
-    guest: Guest
+    guest: ReservationGuest
     guests: int
     """
     The number of people, with the children
@@ -12149,7 +14597,7 @@ class ExportedReservation(Model):
     """
     The numbers of its invoices
     """
-    notes: list[str]
+    note_texts: list[str]
     """
     Notes of the hotel's staff
     """
@@ -12224,7 +14672,7 @@ class Extra(Model):
     A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 
     - `per`: The unit.
-    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
     """
 
     amount: int
@@ -12246,7 +14694,7 @@ class Extra(Model):
     """
     name: str
     """
-    The name that guests see; unique within the property.
+    The name that guests see; unique within the hotel.
     """
     per: Literal["stay", "night", "person", "person_night"] | str
     """
@@ -12264,7 +14712,7 @@ class ExtraCreate(Model):
     A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 
     - `per`: The unit.
-    - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+    - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
     """
 
     model_config = ConfigDict(
@@ -12289,7 +14737,7 @@ class ExtraCreate(Model):
     """
     name: str
     """
-    The name that guests see; unique within the property.
+    The name that guests see; unique within the hotel.
     """
     per: Literal["stay", "night", "person", "person_night"] | str
     """
@@ -12321,6 +14769,79 @@ class ExtraPage(Model):
     """
 
 
+class FolioDiscountCreate(Model):
+    """
+    A discount of an `amount` or a `percent`.
+
+    - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    In minor units, and at most the rest of its lines.
+    """
+    line_numbers: list[int] | None = None
+    """
+    Standing charges of one payer. By default one payer's nights with their percentage tourist taxes, or their fees if they have no
+    nights. Among several payers that is the booker, unless `payer` names another.
+    """
+    payer: Payer | None = None
+    percent: float | None = None
+    """
+    In place of `amount`: a percentage of its lines after earlier discounts.
+    """
+    reason: str | None = None
+    """
+    Only staff reads it, and it is erased with the guest.
+    """
+    reference: str | None = None
+    """
+    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    the response is the first line: also after its reversal, and after the guest has left.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for. By default the only one, or else the whole booking.
+    """
+
+
+class FolioExtraCreate(Model):
+    """
+    An extra or an article to post.
+
+    - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    In place of a `quantity`, for an article that is a `liability`, such as a tip: its amount in minor units.
+    """
+    extra_id: str
+    """
+    One of the hotel's extras or articles, at its present price and with its tax.
+    """
+    payer: Payer | None = None
+    quantity: int = 1
+    """
+    How many of it.
+    """
+    reference: str | None = None
+    """
+    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    the response is the first line: also after its reversal, and after the guest has left.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for. By default the only one, or else the whole booking.
+    """
+
+
 class FolioLine(Model):
     """
     A line of a folio.
@@ -12339,7 +14860,7 @@ class FolioLine(Model):
     """
     currency: str | None = None
     """
-    The currency of its amounts. Only in the list of a property's lines.
+    The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
     """
     date: date_aliased
     """
@@ -12377,17 +14898,17 @@ class FolioLine(Model):
     """
     Money that the hotel takes, and owes to somebody else.
     """
-    moved_from: int | None = None
+    line_number: int
+    """
+    Counts the lines, from 1.
+    """
+    moved_from_line_number: int | None = None
     """
     Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
     """
     net_amount: int
     """
     `amount` without its taxes.
-    """
-    number: int
-    """
-    Counts the lines, from 1.
     """
     paid_at_hotel: bool | None = None
     """
@@ -12404,7 +14925,7 @@ class FolioLine(Model):
     """
     reason: str | None = None
     """
-    Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
+    Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a hotel's lines.
     """
     reduces: list[FolioReduction] | None = None
     """
@@ -12414,20 +14935,20 @@ class FolioLine(Model):
     """
     The reference with which it was posted.
     """
-    replaces: int | None = None
+    replaces_line_number: int | None = None
     """
     Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
     of its first line. A share follows in the same way, and its positive line always has this number.
     """
     reservation_id: str | None = None
     """
-    The reservation. Only in the list of a property's lines.
+    The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
     """
-    reverses: int | None = None
+    reverses_line_number: int | None = None
     """
     The number of the line that this one reverses.
     """
-    split_from: int | None = None
+    split_from_line_number: int | None = None
     """
     Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
     """
@@ -12447,55 +14968,23 @@ class FolioLine(Model):
 
 class FolioLineCreate(Model):
     """
-    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount` or a
-    `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+    A charge that is not on the price list.
 
-    - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
+    - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    amount: int | None = None
+    amount: int
     """
-    With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
+    With its tax, in minor units.
     """
-    description: str | None = None
+    description: str
     """
     The text on the folio and on receipts.
     """
-    discount: int | None = None
-    """
-    An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in proportion, follows them
-    to another payer, and lapses with them. If it was paid, the balance becomes negative until staff refunds it.
-    """
-    discount_percent: float | None = None
-    """
-    Instead of `discount`: a percentage of `lines` after earlier discounts.
-    """
-    exempt_persons: int | None = None
-    """
-    So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
-    again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
-    """
-    extra_id: str | None = None
-    """
-    One of the property's extras or articles, at its present price and with its tax.
-    """
-    lines: list[int] | None = None
-    """
-    For a discount: the numbers of standing charges of one payer. By default one payer's nights with their percentage tourist taxes,
-    or their fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
-    """
     payer: Payer | None = None
-    quantity: int | None = None
-    """
-    How many of the extra; 1 by default.
-    """
-    reason: str | None = None
-    """
-    Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
-    """
     reference: str | None = None
     """
     Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
@@ -12505,9 +14994,9 @@ class FolioLineCreate(Model):
     """
     The stay that it is for. By default the only one, or else the whole booking.
     """
-    tax_percent: float | None = None
+    tax_percent: float
     """
-    The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+    The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the hotel's `taxes`; one
     that is due on no night has `"applies_to": "other"`.
     """
 
@@ -12558,9 +15047,9 @@ class FolioLinesMove(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    lines: list[int]
+    line_numbers: list[int]
     """
-    Their numbers. A charge that has moved before can be named by any number that it has had.
+    A charge that has moved before can be named by any number that it has had.
     """
     payer: Payer
 
@@ -12576,35 +15065,34 @@ class FolioPayer(Model):
     payer: Payer
 
 
-class FolioRouting(Model):
+class FolioTaxWaiverCreate(Model):
     """
-    The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+    An exemption from tourist tax.
 
-    - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
-    - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
-    """
-
-    other_charges: Payer
-    room_charges: Payer
-
-
-class FolioRoutingCreate(Model):
-    """
-    The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
-
-    - `other_charges`: Chosen extras, incidentals, and taxes that are paid at the hotel.
-    - `room_charges`: Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
+    - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    move_lines: bool = False
+    exempt_persons: int = 1
     """
-    Whether the charges that are on no valid invoice move to these payers too.
+    So many guests of the stay owe no tourist tax, with those of earlier waivers.
     """
-    other_charges: Payer
-    room_charges: Payer
+    payer: Payer | None = None
+    reason: str
+    """
+    Why they are exempt. Only staff reads it, and it is erased with the guest.
+    """
+    reference: str | None = None
+    """
+    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    the response is the first line: also after its reversal, and after the guest has left.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for. By default the only one, or else the whole booking.
+    """
 
 
 class HistoryEntry(Model):
@@ -12626,7 +15114,7 @@ class HistoryEntry(Model):
     """
     by_name: str | None = None
     """
-    The name that the property keeps for that user.
+    The name that the hotel keeps for that user.
     """
     list_total: Balance | None = None
     sent_message: ReservationMessage | None = None
@@ -12665,7 +15153,21 @@ class HistoryEntryPage(Model):
     """
 
 
-class Hotel(Model):
+class HotelCalendarUpdate(Model):
+    """
+    Changes to the calendars of a hotel: at most 5,000 updates.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    room_types: list[RoomTypeCalendarUpdate]
+    """
+    The room types that change.
+    """
+
+
+class HotelProfile(Model):
     """
     A hotel with its room types and rate plans.
     """
@@ -12742,7 +15244,7 @@ class Hotel(Model):
     """
     The latitude, in degrees north.
     """
-    logo: str | None = None
+    logo_path: str | None = None
     """
     The path of its logo on this server.
     """
@@ -12804,6 +15306,698 @@ class Hotel(Model):
     """
 
 
+class HotelRatePlan(Model):
+    """
+    A rate plan. In a request, it updates the one with its reference, else with its name.
+
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
+    """
+
+    active: bool
+    """
+    Whether it is sold.
+    """
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    """
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults.
+    """
+    allow_zero_price: bool | None = None
+    """
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    """
+    amount: int
+    """
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+    """
+    cancellation: CancellationRule
+    cancellation_policy: str | None = None
+    """
+    The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
+    child_amounts: list[ChildAmount] | None = None
+    """
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+    """
+    derived_from: Derivation | None = None
+    excludes_promotions: bool | None = None
+    """
+    Whether promotion codes do not lower its prices. Absent: they do.
+    """
+    id: str
+    """
+    Its id. It is derived at creation from the reference or the name, and does not change with them.
+    """
+    max_advance_days: int | None = None
+    """
+    The most days from booking to arrival.
+    """
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    min_advance_days: int | None = None
+    """
+    The fewest days from booking to arrival.
+    """
+    name: str
+    """
+    The name that guests see; unique within the room type.
+    """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public.
+    """
+    payment: PaymentRule
+    payment_terms_name: str | None = None
+    """
+    The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    """
+    restrictions: list[StayRestriction] | None = None
+    """
+    All of them apply, in addition to those of the calendar.
+    """
+    seasonal_amounts: list[SeasonalAmount] | None = None
+    """
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+    """
+    stay_discounts: list[StayDiscount] | None = None
+    """
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    """
+
+
+class HotelRatePlanCreate(Model):
+    """
+    A rate plan. In a request, it updates the one with its reference, else with its name.
+
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
+    """
+
+    active: bool = True
+    """
+    Whether it is sold.
+    """
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    """
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults. An import that lacks it keeps the stored value.
+    """
+    allow_zero_price: bool | None = None
+    """
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    """
+    amount: int | None = None
+    """
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+    """
+    cancellation: CancellationRule | None = None
+    cancellation_policy: str | None = None
+    """
+    The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
+    child_amounts: list[ChildAmount] | None = None
+    """
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
+    """
+    derived_from: Derivation | None = None
+    excludes_promotions: bool | None = None
+    """
+    Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
+    """
+    max_advance_days: int | None = None
+    """
+    The most days from booking to arrival. An import that lacks it keeps the stored value.
+    """
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    min_advance_days: int | None = None
+    """
+    The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+    """
+    name: str
+    """
+    The name that guests see; unique within the room type.
+    """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
+    """
+    payment: PaymentRule | None = None
+    payment_terms_name: str | None = None
+    """
+    The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    """
+    restrictions: list[StayRestriction] | None = None
+    """
+    All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+    """
+    seasonal_amounts: list[SeasonalAmount] | None = None
+    """
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
+    """
+    stay_discounts: list[StayDiscount] | None = None
+    """
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
+    """
+
+
+class HotelRatePlanPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HotelRatePlan]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class HotelRatePlanUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
+    """
+
+    active: bool | None = None
+    """
+    Whether it is sold.
+    """
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    """
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults.
+    """
+    allow_zero_price: bool | None = None
+    """
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    """
+    amount: int | None = None
+    """
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+    """
+    cancellation: CancellationRuleOrNull | None = None
+    cancellation_policy: str | None = None
+    """
+    The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
+    child_amounts: list[ChildAmount] | None = None
+    """
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+    """
+    derived_from: DerivationOrNull | None = None
+    excludes_promotions: bool | None = None
+    """
+    Whether promotion codes do not lower its prices. Absent: they do.
+    """
+    max_advance_days: int | None = None
+    """
+    The most days from booking to arrival.
+    """
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    min_advance_days: int | None = None
+    """
+    The fewest days from booking to arrival.
+    """
+    name: str | None = None
+    """
+    The name that guests see; unique within the room type.
+    """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public.
+    """
+    payment: PaymentRuleOrNull | None = None
+    payment_terms_name: str | None = None
+    """
+    The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    """
+    restrictions: list[StayRestriction] | None = None
+    """
+    All of them apply, in addition to those of the calendar.
+    """
+    seasonal_amounts: list[SeasonalAmount] | None = None
+    """
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+    """
+    stay_discounts: list[StayDiscount] | None = None
+    """
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    """
+
+
+class HotelRoomType(Model):
+    """
+    A room type. In an import, it updates the one with its reference, else with its name.
+
+    - `season`: Price factors by month and weekday.
+    """
+
+    active: bool
+    """
+    Whether it is sold.
+    """
+    amenities: list[str] | None = None
+    """
+    Identifiers such as `balcony`, sorted.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed, sorted.
+    """
+    cots: int
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
+    description: str | None = None
+    """
+    Plain text.
+    """
+    id: str
+    """
+    Its id. It is derived at creation from the reference or the name, and does not change with them.
+    """
+    max_overbooking: int
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+    """
+    name: str
+    """
+    The name that guests see; unique within the hotel.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    """
+    rate_plans: list[HotelRatePlan]
+    """
+    The rate plans. Stored ones that a request lacks go off sale.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    """
+    rooms: int
+    """
+    The number of rooms on nights without a calendar entry.
+    """
+    season: SeasonFactors
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
+    sleeps: int
+    """
+    The maximum number of guests in one room.
+    """
+
+
+class HotelRoomTypeCreate(Model):
+    """
+    A room type. In an import, it updates the one with its reference, else with its name.
+
+    - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool = True
+    """
+    Whether it is sold.
+    """
+    amenities: list[str] | None = None
+    """
+    Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed, sorted. An import that lacks it keeps the stored value.
+    """
+    cots: int | None = None
+    """
+    So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
+    """
+    description: str | None = None
+    """
+    Plain text. An import that lacks it keeps the stored value.
+    """
+    max_overbooking: int | None = None
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
+    """
+    name: str
+    """
+    The name that guests see; unique within the hotel.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
+    """
+    rate_plans: list[HotelRatePlanCreate]
+    """
+    The rate plans. Stored ones that a request lacks go off sale.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    """
+    rooms: int
+    """
+    The number of rooms on nights without a calendar entry.
+    """
+    season: SeasonFactors | None = None
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+    """
+    sleeps: int
+    """
+    The maximum number of guests in one room.
+    """
+
+
+class HotelRoomTypePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HotelRoomType]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class HotelRoomTypeUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `season`: Price factors by month and weekday.
+    """
+
+    active: bool | None = None
+    """
+    Whether it is sold.
+    """
+    amenities: list[str] | None = None
+    """
+    Identifiers such as `balcony`, sorted.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed, sorted.
+    """
+    cots: int | None = None
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
+    description: str | None = None
+    """
+    Plain text.
+    """
+    max_overbooking: int | None = None
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+    """
+    name: str | None = None
+    """
+    The name that guests see; unique within the hotel.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    """
+    rate_plans: list[HotelRatePlanCreate] | None = None
+    """
+    The rate plans. Stored ones that a request lacks go off sale.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+    """
+    rooms: int | None = None
+    """
+    The number of rooms on nights without a calendar entry.
+    """
+    season: SeasonFactorsOrNull | None = None
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
+    sleeps: int | None = None
+    """
+    The maximum number of guests in one room.
+    """
+
+
+class HotelUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+    - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+    - `guest_register`: The settings of the guest register.
+    - `invoicing`: The settings for invoices. Issued invoices do not change with them.
+    """
+
+    absorbs_tax_changes: bool | None = None
+    """
+    Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+    """
+    accounting: AccountingOrNull | None = None
+    acknowledged_uncertified: list[Literal["cash", "invoices"] | str] | None = None
+    """
+    The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
+    `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
+    security log. A change of the country clears the list. Omitted if it is empty.
+    """
+    active: bool | None = None
+    """
+    Whether the hotel can be booked.
+    """
+    address: str | None = None
+    """
+    Street and number, as far as known.
+    """
+    amenities: list[str] | None = None
+    """
+    Identifiers such as `wifi` and `pool`, sorted.
+    """
+    approximate_position: bool | None = None
+    """
+    Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
+    coordinates does not keep it.
+    """
+    articles: list[ArticleCreate] | None = None
+    """
+    The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+    """
+    cancellation_policies: list[NamedCancellationRule] | None = None
+    """
+    The cancellation policies that rate plans can choose by name.
+    """
+    card_incidentals_max_amount: int | None = None
+    """
+    The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    """
+    cash_payments: Literal["on", "off"] | str | None = None
+    """
+    Whether a hotel records payments in cash: `on` or `off`.
+    """
+    cash_step_amount: int | None = None
+    """
+    The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+    """
+    check_in_time: str | None = None
+    """
+    When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
+    """
+    check_out_time: str | None = None
+    """
+    When check-out ends, in local time.
+    """
+    city: str | None = None
+    """
+    The name of the city, town or village. Any place is accepted.
+    """
+    colour: str | None = None
+    """
+    The colour of its pages, mails and documents.
+    """
+    country: str | None = None
+    """
+    ISO 3166-1 alpha-2.
+    """
+    day_end_time: str | None = None
+    """
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
+    """
+    description: str | None = None
+    """
+    Plain text.
+    """
+    email: str | None = None
+    """
+    The address for mails to the hotel.
+    """
+    emergency_list_time: str | None = None
+    """
+    The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
+    `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+    """
+    extras: list[ExtraCreate] | None = None
+    """
+    The services that guests can add to a stay, and the compulsory charges.
+    """
+    guest_register: RegisterSettingsOrNull | None = None
+    invoicing: InvoicingOrNull | None = None
+    language: str | None = None
+    """
+    The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
+    """
+    latitude: float | None = None
+    """
+    Degrees north.
+    """
+    longitude: float | None = None
+    """
+    Degrees east.
+    """
+    mail_texts: list[MailTexts] | None = None
+    """
+    Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+    """
+    name: str | None = None
+    """
+    The name that guests see.
+    """
+    payment_methods: list[NamedMethod] | None = None
+    """
+    The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+    """
+    payment_terms: list[NamedPaymentRule] | None = None
+    """
+    The payment terms that rate plans can choose by name.
+    """
+    phone: str | None = None
+    """
+    The phone number for guests, with country code.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Without photos, pages show a generated picture.
+    """
+    postcode: str | None = None
+    """
+    The postcode. An import with another city does not keep it.
+    """
+    promotions: list[Promotion] | None = None
+    """
+    The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+    """
+    region: str | None = None
+    """
+    The region or island, by which guests can search. An import with another city does not keep it.
+    """
+    seasons: list[Season] | None = None
+    """
+    The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    """
+    stars: int | None = None
+    """
+    0 (none) to 5.
+    """
+    taxes: list[TaxRule] | None = None
+    """
+    The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+    is added if the list lacks it.
+    """
+    time_zone: str | None = None
+    """
+    IANA name. All local dates and deadlines of the hotel are in this time zone.
+    """
+    tourist_taxes: list[TouristTax] | None = None
+    """
+    Taxes with an amount for each person and night.
+    """
+    transfer_days: int | None = None
+    """
+    Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+    Absent: only staff can agree to a transfer, within 7 days by default.
+    """
+    translations: list[Translation] | None = None
+    """
+    Its texts in other languages, with at most 100,000 characters together.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id, or another tax number, for invoices and receipts.
+    """
+    vat_on_fees: bool | None = None
+    """
+    Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+    amount is the same without it. It applies to the fees that are posted from then on.
+    """
+
+
 class Invoice(Model):
     """
     An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
@@ -12839,13 +16033,13 @@ class Invoice(Model):
     """
     The date by which it is to be paid.
     """
-    folio_lines: list[int]
+    folio_line_numbers: list[int]
     """
     The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
     """
     has_xml: bool
     """
-    Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+    Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
     """
     hash: str
     """
@@ -12873,7 +16067,7 @@ class Invoice(Model):
     """
     number: str
     """
-    Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+    Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
     begins with `TEST-`.
     """
     open: Money
@@ -12885,7 +16079,7 @@ class Invoice(Model):
     """
     previous_hash: str
     """
-    The `hash` of the property's previous document; zeros for the first.
+    The `hash` of the hotel's previous document; zeros for the first.
     """
     reservation_id: str | None = None
     """
@@ -12895,6 +16089,10 @@ class Invoice(Model):
     simplified: bool
     """
     Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+    """
+    test: bool
+    """
+    Whether it is marked as a test. Tests have their own series of numbers.
     """
     total: Money
     updated_at: datetime
@@ -12913,8 +16111,7 @@ class InvoiceCreate(Model):
     An invoice to issue.
 
     - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
-    - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
-    - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+    - `payer`: The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
     are invoiced on its account.
     """
 
@@ -12924,18 +16121,45 @@ class InvoiceCreate(Model):
     buyer: Buyer | None = None
     language: str | None = None
     """
-    The language of the document, a tag of BCP 47; by default the guest's.
+    The language of the document, such as `de` or `pt-PT`; by default the guest's.
     """
-    lines: list[int] | None = None
+    line_numbers: list[int] | None = None
     """
     The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
     """
-    paid: Money | None = None
     payer: Payer | None = None
     payment_days: int | None = None
     """
-    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
     stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    """
+    prepaid_amount: int | None = None
+    """
+    The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+    """
+
+
+class InvoiceCreatedEvent(Model):
+    """
+    An invoice or a credit note was issued or imported.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: InvoiceEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["invoice.created"]
+    """
+    The event type.
     """
 
 
@@ -13128,14 +16352,16 @@ class Payment(Model):
     """
     A payment.
 
-    - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
     - `failure`: Why it failed.
     - `next_action`: The action that the guest has to take, while `requires_action`.
     - `payer`: The payer that it was made for, if it names one.
     - `refunded`: The refunded amount; absent if nothing was refunded.
     """
 
-    amount: Money | None = None
+    amount: int | None = None
+    """
+    In minor units; 0 for a payment that only saves a card. Absent until it is known.
+    """
     attention: list[Literal["refund_failed", "bank_mismatch", "disputed"] | str]
     """
     Why staff has to act; empty if nothing is to be done.
@@ -13148,9 +16374,9 @@ class Payment(Model):
     """
     When it was created.
     """
-    credit_notes: list[CreditNote]
+    currency: str | None = None
     """
-    The receipts of the refunds, in the order of their numbers.
+    The currency of `amount` (ISO 4217), such as `EUR`.
     """
     disputes: list[Dispute]
     """
@@ -13169,21 +16395,25 @@ class Payment(Model):
     """
     The invoice that it was recorded for.
     """
-    method: str
+    next_action: NextAction | None = None
+    payer: Payer | None = None
+    payment_method: str
     """
-    How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+    How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the hotel's
     `payment_methods`.
     """
-    method_name: str | None = None
+    payment_method_name: str | None = None
     """
     The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     """
-    next_action: NextAction | None = None
-    payer: Payer | None = None
     receipt_number: str | None = None
     """
     `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
     new series begins: `R-20270601093000-000001`.
+    """
+    refund_receipts: list[RefundReceipt]
+    """
+    The receipts of the refunds, in the order of their numbers.
     """
     refunded: Money | None = None
     refunds: list[Refund]
@@ -13217,6 +16447,10 @@ class Payment(Model):
     """
     The history.
     """
+    updated_at: datetime
+    """
+    When it or one of its refunds was last changed.
+    """
     value_date: date_aliased | None = None
     """
     The day on which the money arrived, if staff has entered one.
@@ -13224,6 +16458,126 @@ class Payment(Model):
     void_reason: str | None = None
     """
     Why it was voided, for staff. Absent after an erasure.
+    """
+
+
+class PaymentCreatedEvent(Model):
+    """
+    A payment began.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.created"]
+    """
+    The event type.
+    """
+
+
+class PaymentDisputeLostEvent(Model):
+    """
+    A dispute was decided against the hotel.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.dispute_lost"]
+    """
+    The event type.
+    """
+
+
+class PaymentDisputeUpdatedEvent(Model):
+    """
+    A dispute changed, without a decision.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.dispute_updated"]
+    """
+    The event type.
+    """
+
+
+class PaymentDisputeWonEvent(Model):
+    """
+    A dispute was decided for the hotel.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.dispute_won"]
+    """
+    The event type.
+    """
+
+
+class PaymentDisputedEvent(Model):
+    """
+    A chargeback or an inquiry began.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: PaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["payment.disputed"]
+    """
+    The event type.
     """
 
 
@@ -13251,7 +16605,7 @@ class PrivacyErasure(Model):
     The result of an erasure.
     """
 
-    account: bool
+    account_closed: bool
     """
     Whether an account was closed
     """
@@ -13281,697 +16635,35 @@ class PrivacyErasure(Model):
     """
 
 
-class PropertyCalendarUpdate(Model):
+class RatesEventData(Model):
     """
-    Changes to the calendars of a property: at most 5,000 updates.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    room_types: list[RoomTypeCalendarUpdate]
-    """
-    The room types that change.
+    The object after the event.
     """
 
+    object: EventRates
 
-class PropertyRatePlan(Model):
+
+class RatesUpdatedEvent(Model):
     """
-    A rate plan. In a request, it updates the one with its reference, else with its name.
-
-    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
-    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
+    Prices or restrictions changed on some nights.
     """
 
-    active: bool
+    created_at: datetime
     """
-    Whether it is sold.
+    When it happened.
     """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
-    """
-    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-    but never less than fewer adults.
-    """
-    amount: int
-    """
-    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-    """
-    cancellation: CancellationRule
-    cancellation_policy: str | None = None
-    """
-    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    """
-    child_amounts: list[ChildAmount] | None = None
-    """
-    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
-    """
-    derived_from: Derivation | None = None
-    excludes_promotions: bool | None = None
-    """
-    Whether promotion codes do not lower its prices. Absent: they do.
-    """
+    data: RatesEventData
     id: str
     """
-    Its id. It is derived at creation from the reference or the name, and does not change with them.
+    An event may be delivered more than once, always with the same id. Ids grow with time.
     """
-    max_advance_days: int | None = None
+    test: bool
     """
-    The most days from booking to arrival.
+    Whether it is about a test, such as a booking that was made with a test bank.
     """
-    meal_amount: int | None = None
+    type: Literal["rates.updated"]
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    min_advance_days: int | None = None
-    """
-    The fewest days from booking to arrival.
-    """
-    name: str
-    """
-    The name that guests see; unique within the room type.
-    """
-    negotiated: bool | None = None
-    """
-    Whether only the companies and blocks that name it can book it. Absent: it is public.
-    """
-    payment: PaymentRule
-    payment_terms: str | None = None
-    """
-    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    """
-    restrictions: list[StayRestriction] | None = None
-    """
-    All of them apply, in addition to those of the calendar.
-    """
-    seasonal_amounts: list[SeasonalAmount] | None = None
-    """
-    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
-    """
-    stay_discounts: list[StayDiscount] | None = None
-    """
-    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-    """
-
-
-class PropertyRatePlanCreate(Model):
-    """
-    A rate plan. In a request, it updates the one with its reference, else with its name.
-
-    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
-    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
-    """
-
-    active: bool = True
-    """
-    Whether it is sold.
-    """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
-    """
-    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-    but never less than fewer adults. An import that lacks it keeps the stored value.
-    """
-    amount: int | None = None
-    """
-    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-    """
-    cancellation: CancellationRule | None = None
-    cancellation_policy: str | None = None
-    """
-    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    """
-    child_amounts: list[ChildAmount] | None = None
-    """
-    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
-    """
-    derived_from: Derivation | None = None
-    excludes_promotions: bool | None = None
-    """
-    Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
-    """
-    max_advance_days: int | None = None
-    """
-    The most days from booking to arrival. An import that lacks it keeps the stored value.
-    """
-    meal_amount: int | None = None
-    """
-    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    min_advance_days: int | None = None
-    """
-    The fewest days from booking to arrival. An import that lacks it keeps the stored value.
-    """
-    name: str
-    """
-    The name that guests see; unique within the room type.
-    """
-    negotiated: bool | None = None
-    """
-    Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
-    """
-    payment: PaymentRule | None = None
-    payment_terms: str | None = None
-    """
-    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    """
-    restrictions: list[StayRestriction] | None = None
-    """
-    All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
-    """
-    seasonal_amounts: list[SeasonalAmount] | None = None
-    """
-    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
-    """
-    stay_discounts: list[StayDiscount] | None = None
-    """
-    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
-    """
-
-
-class PropertyRatePlanPage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[PropertyRatePlan]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class PropertyRatePlanUpdate(Model):
-    """
-    Changes. Absent members are unchanged.
-
-    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
-    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
-    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
-    """
-
-    active: bool | None = None
-    """
-    Whether it is sold.
-    """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
-    """
-    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-    but never less than fewer adults.
-    """
-    amount: int | None = None
-    """
-    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-    """
-    cancellation: CancellationRuleOrNull | None = None
-    cancellation_policy: str | None = None
-    """
-    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-    """
-    child_amounts: list[ChildAmount] | None = None
-    """
-    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
-    """
-    derived_from: DerivationOrNull | None = None
-    excludes_promotions: bool | None = None
-    """
-    Whether promotion codes do not lower its prices. Absent: they do.
-    """
-    max_advance_days: int | None = None
-    """
-    The most days from booking to arrival.
-    """
-    meal_amount: int | None = None
-    """
-    The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    min_advance_days: int | None = None
-    """
-    The fewest days from booking to arrival.
-    """
-    name: str | None = None
-    """
-    The name that guests see; unique within the room type.
-    """
-    negotiated: bool | None = None
-    """
-    Whether only the companies and blocks that name it can book it. Absent: it is public.
-    """
-    payment: PaymentRuleOrNull | None = None
-    payment_terms: str | None = None
-    """
-    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-    """
-    restrictions: list[StayRestriction] | None = None
-    """
-    All of them apply, in addition to those of the calendar.
-    """
-    seasonal_amounts: list[SeasonalAmount] | None = None
-    """
-    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
-    """
-    stay_discounts: list[StayDiscount] | None = None
-    """
-    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-    """
-
-
-class PropertyRoomType(Model):
-    """
-    A room type. In an import, it updates the one with its reference, else with its name.
-
-    - `season`: Price factors by month and weekday.
-    """
-
-    active: bool
-    """
-    Whether it is sold.
-    """
-    amenities: list[str] | None = None
-    """
-    Identifiers such as `balcony`, sorted.
-    """
-    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
-    """
-    One entry for each bed, sorted.
-    """
-    cots: int
-    """
-    So many children under 2 in a room do not count towards `sleeps`.
-    """
-    description: str | None = None
-    """
-    Plain text.
-    """
-    id: str
-    """
-    Its id. It is derived at creation from the reference or the name, and does not change with them.
-    """
-    max_overbooking: int
-    """
-    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
-    """
-    name: str
-    """
-    The name that guests see; unique within the property.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    """
-    rate_plans: list[PropertyRatePlan]
-    """
-    The rate plans. Stored ones that a request lacks go off sale.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    """
-    rooms: int
-    """
-    The number of rooms on nights without a calendar entry.
-    """
-    season: SeasonFactors
-    size_m2: int | None = None
-    """
-    The floor area in square metres. In a request, 0 removes it.
-    """
-    sleeps: int
-    """
-    The maximum number of guests in one room.
-    """
-
-
-class PropertyRoomTypeCreate(Model):
-    """
-    A room type. In an import, it updates the one with its reference, else with its name.
-
-    - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    active: bool = True
-    """
-    Whether it is sold.
-    """
-    amenities: list[str] | None = None
-    """
-    Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
-    """
-    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
-    """
-    One entry for each bed, sorted. An import that lacks it keeps the stored value.
-    """
-    cots: int | None = None
-    """
-    So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
-    """
-    description: str | None = None
-    """
-    Plain text. An import that lacks it keeps the stored value.
-    """
-    max_overbooking: int | None = None
-    """
-    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
-    """
-    name: str
-    """
-    The name that guests see; unique within the property.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
-    """
-    rate_plans: list[PropertyRatePlanCreate]
-    """
-    The rate plans. Stored ones that a request lacks go off sale.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    """
-    rooms: int
-    """
-    The number of rooms on nights without a calendar entry.
-    """
-    season: SeasonFactors | None = None
-    size_m2: int | None = None
-    """
-    The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
-    """
-    sleeps: int
-    """
-    The maximum number of guests in one room.
-    """
-
-
-class PropertyRoomTypePage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[PropertyRoomType]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class PropertyRoomTypeUpdate(Model):
-    """
-    Changes. Absent members are unchanged.
-
-    - `season`: Price factors by month and weekday.
-    """
-
-    active: bool | None = None
-    """
-    Whether it is sold.
-    """
-    amenities: list[str] | None = None
-    """
-    Identifiers such as `balcony`, sorted.
-    """
-    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
-    """
-    One entry for each bed, sorted.
-    """
-    cots: int | None = None
-    """
-    So many children under 2 in a room do not count towards `sleeps`.
-    """
-    description: str | None = None
-    """
-    Plain text.
-    """
-    max_overbooking: int | None = None
-    """
-    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
-    """
-    name: str | None = None
-    """
-    The name that guests see; unique within the property.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    """
-    rate_plans: list[PropertyRatePlanCreate] | None = None
-    """
-    The rate plans. Stored ones that a request lacks go off sale.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the property. Imports find the room type by it, else by its name.
-    """
-    rooms: int | None = None
-    """
-    The number of rooms on nights without a calendar entry.
-    """
-    season: SeasonFactorsOrNull | None = None
-    size_m2: int | None = None
-    """
-    The floor area in square metres. In a request, 0 removes it.
-    """
-    sleeps: int | None = None
-    """
-    The maximum number of guests in one room.
-    """
-
-
-class PropertyUpdate(Model):
-    """
-    Changes. Absent members are unchanged.
-
-    - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
-    - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
-    - `guest_register`: The settings of the guest register.
-    - `invoicing`: The settings for invoices. Issued invoices do not change with them.
-    """
-
-    absorbs_tax_changes: bool | None = None
-    """
-    Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
-    """
-    accounting: AccountingOrNull | None = None
-    acknowledged_uncertified: list[Literal["cash", "invoices"] | str] | None = None
-    """
-    The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
-    `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
-    security log. A change of the country clears the list. Omitted if it is empty.
-    """
-    active: bool | None = None
-    """
-    Whether the hotel can be booked.
-    """
-    address: str | None = None
-    """
-    Street and number, as far as known.
-    """
-    amenities: list[str] | None = None
-    """
-    Identifiers such as `wifi` and `pool`, sorted.
-    """
-    approximate_position: bool | None = None
-    """
-    Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
-    coordinates does not keep it.
-    """
-    articles: list[ArticleCreate] | None = None
-    """
-    The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-    """
-    cancellation_policies: list[NamedCancellationRule] | None = None
-    """
-    The cancellation policies that rate plans can choose by name.
-    """
-    card_incidentals_max: int | None = None
-    """
-    The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
-    """
-    cash_payments: Literal["on", "off"] | str | None = None
-    """
-    Whether a property records payments in cash: `on` or `off`.
-    """
-    cash_step_amount: int | None = None
-    """
-    The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
-    """
-    check_in_time: str | None = None
-    """
-    When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
-    """
-    check_out_time: str | None = None
-    """
-    When check-out ends, in local time.
-    """
-    city: str | None = None
-    """
-    The name of the city, town or village. Any place is accepted.
-    """
-    colour: str | None = None
-    """
-    The colour of its pages, mails and documents.
-    """
-    country: str | None = None
-    """
-    ISO 3166-1 alpha-2.
-    """
-    day_end_time: str | None = None
-    """
-    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
-    """
-    description: str | None = None
-    """
-    Plain text.
-    """
-    email: str | None = None
-    """
-    The address for mails to the hotel.
-    """
-    emergency_list_time: str | None = None
-    """
-    The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
-    `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-    """
-    extras: list[ExtraCreate] | None = None
-    """
-    The services that guests can add to a stay, and the compulsory charges.
-    """
-    guest_register: RegisterSettingsOrNull | None = None
-    invoicing: InvoicingOrNull | None = None
-    language: str | None = None
-    """
-    The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
-    """
-    latitude: float | None = None
-    """
-    Degrees north.
-    """
-    longitude: float | None = None
-    """
-    Degrees east.
-    """
-    mail_texts: list[MailTexts] | None = None
-    """
-    Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-    """
-    name: str | None = None
-    """
-    The name that guests see.
-    """
-    payment_methods: list[NamedMethod] | None = None
-    """
-    The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
-    """
-    payment_terms: list[NamedPaymentRule] | None = None
-    """
-    The payment terms that rate plans can choose by name.
-    """
-    phone: str | None = None
-    """
-    The phone number for guests, with country code.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Without photos, pages show a generated picture.
-    """
-    postcode: str | None = None
-    """
-    The postcode. An import with another city does not keep it.
-    """
-    promotions: list[Promotion] | None = None
-    """
-    The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-    """
-    region: str | None = None
-    """
-    The region or island, by which guests can search. An import with another city does not keep it.
-    """
-    seasons: list[Season] | None = None
-    """
-    The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-    """
-    stars: int | None = None
-    """
-    0 (none) to 5.
-    """
-    taxes: list[TaxRule] | None = None
-    """
-    The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
-    is added if the list lacks it.
-    """
-    time_zone: str | None = None
-    """
-    IANA name. All local dates and deadlines of the hotel are in this time zone.
-    """
-    tourist_taxes: list[TouristTax] | None = None
-    """
-    Taxes with an amount for each person and night.
-    """
-    transfer_days: int | None = None
-    """
-    Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
-    Absent: only staff can agree to a transfer, within 7 days by default.
-    """
-    translations: list[Translation] | None = None
-    """
-    Its texts in other languages, with at most 100,000 characters together.
-    """
-    vat_id: str | None = None
-    """
-    The VAT id, or another tax number, for invoices and receipts.
-    """
-    vat_on_fees: bool | None = None
-    """
-    Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
-    amount is the same without it. It applies to the fees that are posted from then on.
+    The event type.
     """
 
 
@@ -14101,6 +16793,7 @@ class Reservation(Model):
     - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     - `change`: The change of the stay that waits for its payment, else the latest one.
     - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+    - `fee`: The fee of a cancellation, a no-show or an early departure.
     - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     - `invoice_address`: Who receives the invoice.
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -14108,7 +16801,6 @@ class Reservation(Model):
     - `payment`: When it is paid, and what a hold waits for.
     - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
     there is none.
-    - `penalty`: The fee of a cancellation, a no-show or an early departure.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     the hotel's day, because until then these can be undone.
     - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
@@ -14168,11 +16860,12 @@ class Reservation(Model):
     """
     The extras in the total. Omitted if there are none.
     """
+    fee: Money | None = None
     fee_if_cancelled_now: Money
     guest: ReservationGuest
     guest_id: str | None = None
     """
-    The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
     """
     guests: int
     """
@@ -14210,7 +16903,6 @@ class Reservation(Model):
     The open payment, or the first that succeeded.
     """
     payout_due: Money | None = None
-    penalty: Money | None = None
     promo_code: str | None = None
     """
     The promotion code whose discount the prices have.
@@ -14265,6 +16957,10 @@ class Reservation(Model):
     """
     The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     """
+    test: bool
+    """
+    Whether it was made with a test bank, or at a demo hotel.
+    """
     time_zone: str
     """
     The hotel's time zone.
@@ -14283,17 +16979,129 @@ class Reservation(Model):
     """
     When it was last changed.
     """
-    warnings: (
-        list[
-            Literal[
-                "no_room", "room_occupied", "room_dirty", "open_balance", "overbooked", "old_revision", "not_applied"
-            ]
-            | str
-        ]
-        | None
-    ) = None
+    warnings: list[ReservationWarning] | None = None
     """
     Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+    """
+
+
+class ReservationCancelledEvent(Model):
+    """
+    The guest, a partner, a portal or the hotel cancelled a reservation.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.cancelled"]
+    """
+    The event type.
+    """
+
+
+class ReservationCheckedInEvent(Model):
+    """
+    The guests of a reservation's first room have arrived.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.checked_in"]
+    """
+    The event type.
+    """
+
+
+class ReservationCheckedOutEvent(Model):
+    """
+    The last stay of a reservation has ended.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.checked_out"]
+    """
+    The event type.
+    """
+
+
+class ReservationConfirmedEvent(Model):
+    """
+    A reservation became confirmed, also because a check-in, a no-show or a cancellation was undone.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.confirmed"]
+    """
+    The event type.
+    """
+
+
+class ReservationCreatedEvent(Model):
+    """
+    Rooms were held, or a booking came from a portal or an import. If it is not held, the event of its status follows.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: ReservationEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["reservation.created"]
+    """
+    The event type.
     """
 
 
@@ -14318,7 +17126,7 @@ class ReservationPage(Model):
 
 class ReservationRecord(Model):
     """
-    A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
+    A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor units.
 
     - `commission`: The portal's commission.
     - `portal`: Present for a portal's booking.
@@ -14436,16 +17244,16 @@ class Sale(Model):
     """
     The items that were sold.
     """
-    method: str
+    paid: Money
+    payment_method: str
     """
     The code of its payment method.
     """
-    number: int
+    reversal: SaleReversal | None = None
+    sale_number: int
     """
     From 1, without gaps.
     """
-    paid: Money
-    reversal: SaleReversal | None = None
     taxes: list[FolioTax]
     """
     The taxes in its lines, by rate.
@@ -14478,7 +17286,7 @@ class SalePage(Model):
 
 class Staff(Model):
     """
-    The staff of a property.
+    The staff of a hotel.
     """
 
     invitations: list[Invitation]
@@ -14487,7 +17295,7 @@ class Staff(Model):
     """
     members: list[StaffMember]
     """
-    By name, without administrators and the staff of all properties
+    By name, without administrators and the staff of all hotels
     """
     names: list[StaffName]
     """
@@ -14495,15 +17303,26 @@ class Staff(Model):
     """
 
 
+class UninvoicedCharges(Model):
+    """
+    The charges of a reservation that are on no valid invoice.
+    """
+
+    payers: list[UninvoicedPayer]
+    """
+    The booker and the guests who have any. The charges of a company are invoiced on its account.
+    """
+
+
 class ChannelMessage(Model):
     """
     The latest message about a portal's booking.
 
-    - `amounts`: Its amounts as they were read.
+    - `booking_amounts`: Its amounts as they were read.
     - `status`: A `pending` one is stored, and will be applied.
     """
 
-    amounts: ChannelAmounts
+    booking_amounts: ChannelAmounts
     cancelled: bool
     """
     Whether the portal has cancelled it.
@@ -14637,14 +17456,62 @@ class Cluster(Model):
     """
 
 
-class EventData(Model):
+class CompanyPaymentCreatedEvent(Model):
     """
-    The data of an event.
-
-    - `object`: The object after the event.
+    A company's payment, a refund of its credit, a write-off, or the reversal of one was recorded.
     """
 
-    object: EventObject
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: CompanyPaymentEventData
+    id: str
+    """
+    An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    test: bool
+    """
+    Whether it is about a test, such as a booking that was made with a test bank.
+    """
+    type: Literal["company_payment.created"]
+    """
+    The event type.
+    """
+
+
+class EventFolio(Model):
+    """
+    The folio of a reservation, with its new lines.
+
+    - `balance`: The sum of all lines that no company pays.
+    """
+
+    balance: Balance
+    hotel_id: str
+    """
+    The hotel.
+    """
+    id: str
+    """
+    Unique among all objects of this server, and the same in each event of the object.
+    """
+    lines: list[EventFolioLine]
+    """
+    The new lines, in the currency of `balance`.
+    """
+    object: Literal["folio"]
+    """
+    The kind of object.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    test: bool
+    """
+    Whether it is a test: as the event's `test`.
+    """
 
 
 class ExportedMessage(Model):
@@ -14655,7 +17522,7 @@ class ExportedMessage(Model):
     channel_message: ChannelMessage
     hotel_id: str
     """
-    The property
+    The hotel
     """
     other_texts: list[str]
     """
@@ -14676,7 +17543,7 @@ class Folio(Model):
     due_on_account: Balance
     lines: list[FolioLine]
     """
-    In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    In the order of their posting. Lines are only appended: a correction is a line that reverses another.
     """
     payers: list[FolioPayer]
     """
@@ -14685,59 +17552,41 @@ class Folio(Model):
     routing: FolioRouting
 
 
-class PrivacyExport(Model):
+class FolioEventData(Model):
     """
-    The personal data of one person.
-
-    - `account`: The account with this address. Absent for the managers of hotels
+    The object after the event.
     """
 
-    account: ExportedAccount | None = None
-    channel_messages: list[ExportedMessage]
+    object: EventFolio
+
+
+class FolioLinesPostedEvent(Model):
     """
-    The bookings from portals that wait for a hotel's staff
+    One change of a reservation added lines to its folio.
     """
-    enquiries: list[ExportedEnquiry]
+
+    created_at: datetime
     """
-    The enquiries that hotels have not answered
+    When it happened.
     """
-    former_reservation_ids: list[str]
+    data: FolioEventData
+    id: str
     """
-    The reservations in which another address has replaced this one
+    An event may be delivered more than once, always with the same id. Ids grow with time.
     """
-    guest_records: list[ExportedGuest]
+    test: bool
     """
-    The person's records at properties
+    Whether it is about a test, such as a booking that was made with a test bank.
     """
-    invited_hotel_ids: list[str]
+    type: Literal["folio.lines_posted"]
     """
-    The properties to whose staff the address is invited
-    """
-    is_pending_address: bool
-    """
-    Whether an account has requested the address as its new one
-    """
-    other_reservations: list[ExportedRooms]
-    """
-    The guest's rooms in the reservations of other people. For a person in the guest register, their entries
-    """
-    payments: list[ExportedPayment]
-    """
-    The payments of the reservations, and all others that were made under this address
-    """
-    reservations: list[ExportedReservation]
-    """
-    The reservations with this address, and those that the account or the guest has made, the oldest first
-    """
-    reviews: list[Review]
-    """
-    The reviews of the stays
+    The event type.
     """
 
 
-class Property(Model):
+class Hotel(Model):
     """
-    A property.
+    A hotel.
 
     - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
     - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
@@ -14753,7 +17602,7 @@ class Property(Model):
     accounting: Accounting
     acknowledged_uncertified: list[Literal["cash", "invoices"] | str] | None = None
     """
-    The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
+    The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
     `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
     security log. A change of the country clears the list. Omitted if it is empty.
     """
@@ -14782,13 +17631,13 @@ class Property(Model):
     """
     The cancellation policies that rate plans can choose by name.
     """
-    card_incidentals_max: int | None = None
+    card_incidentals_max_amount: int | None = None
     """
     The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
     """
     cash_payments: Literal["on", "off"] | str
     """
-    Whether a property records payments in cash: `on` or `off`.
+    Whether a hotel records payments in cash: `on` or `off`.
     """
     cash_step_amount: int | None = None
     """
@@ -14895,13 +17744,13 @@ class Property(Model):
     """
     reference: str
     """
-    Your own reference of the property.
+    Your own reference of the hotel.
     """
     region: str | None = None
     """
     The region or island, by which guests can search. An import with another city does not keep it.
     """
-    room_types: list[PropertyRoomType]
+    room_types: list[HotelRoomType]
     """
     The room types.
     """
@@ -14949,15 +17798,15 @@ class Property(Model):
     Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
     amount is the same without it. It applies to the fees that are posted from then on.
     """
-    warnings: list[PropertyWarning] | None = None
+    warnings: list[HotelWarning] | None = None
     """
     Values of the location that do not fit the coordinates. Omitted if there are none.
     """
 
 
-class PropertyCreate(Model):
+class HotelCreate(Model):
     """
-    A property, with the members of an import line.
+    A hotel, with the members of an import line.
 
     - `accounting`: The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored value.
     - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An import that lacks it keeps the stored value.
@@ -14975,7 +17824,7 @@ class PropertyCreate(Model):
     accounting: Accounting | None = None
     acknowledged_uncertified: list[Literal["cash", "invoices"] | str] | None = None
     """
-    The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
+    The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
     `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
     security log. A change of the country clears the list. Omitted if it is empty. An import that lacks it keeps the stored value.
     """
@@ -15004,13 +17853,13 @@ class PropertyCreate(Model):
     """
     The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
     """
-    card_incidentals_max: int | None = None
+    card_incidentals_max_amount: int | None = None
     """
     The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
     """
     cash_payments: Literal["on", "off"] | str | None = None
     """
-    Whether a property records payments in cash: `on` or `off`.
+    Whether a hotel records payments in cash: `on` or `off`.
     """
     cash_step_amount: int | None = None
     """
@@ -15113,13 +17962,13 @@ class PropertyCreate(Model):
     """
     reference: str
     """
-    Your own reference of the property.
+    Your own reference of the hotel.
     """
     region: str | None = None
     """
     The region or island, by which guests can search. An import with another city does not keep it. An import that lacks it keeps the stored value.
     """
-    room_types: list[PropertyRoomTypeCreate]
+    room_types: list[HotelRoomTypeCreate]
     """
     The room types.
     """
@@ -15164,23 +18013,54 @@ class PropertyCreate(Model):
     """
 
 
-class PropertyPage(Model):
+class PrivacyExport(Model):
     """
-    One page of a list.
+    The personal data of one person.
+
+    - `user`: The account with this address. Absent for the managers of hotels
     """
 
-    items: list[Property]
+    channel_messages: list[ExportedMessage]
     """
-    The items of this page.
+    The bookings from portals that wait for a hotel's staff
     """
-    next_cursor: str | None = Field(...)
+    enquiries: list[ExportedEnquiry]
     """
-    The cursor of the next page; null after the last page.
+    The enquiries that hotels have not answered
     """
-    unreachable: list[str] | None = None
+    former_reservation_ids: list[str]
     """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    The reservations in which another address has replaced this one
     """
+    guest_records: list[ExportedGuest]
+    """
+    The person's records at hotels
+    """
+    invited_hotel_ids: list[str]
+    """
+    The hotels to whose staff the address is invited
+    """
+    is_pending_address: bool
+    """
+    Whether an account has requested the address as its new one
+    """
+    other_reservations: list[ExportedRooms]
+    """
+    The guest's rooms in the reservations of other people. For a person in the guest register, their entries
+    """
+    payments: list[ExportedPayment]
+    """
+    The payments of the reservations, and all others that were made under this address
+    """
+    reservations: list[ExportedReservation]
+    """
+    The reservations with this address, and those that the account or the guest has made, the oldest first
+    """
+    reviews: list[Review]
+    """
+    The reviews of the stays
+    """
+    user: ExportedAccount | None = None
 
 
 class ChannelDelivery(Model):
@@ -15194,6 +18074,7 @@ class ChannelDelivery(Model):
     - `change`: The change of the stay that waits for its payment, else the latest one.
     - `channel_message`: Its message in the inbox, if that waits or has made no reservation.
     - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+    - `fee`: The fee of a cancellation, a no-show or an early departure.
     - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     - `invoice_address`: Who receives the invoice.
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -15201,7 +18082,6 @@ class ChannelDelivery(Model):
     - `payment`: When it is paid, and what a hold waits for.
     - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
     there is none.
-    - `penalty`: The fee of a cancellation, a no-show or an early departure.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     the hotel's day, because until then these can be undone.
     - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
@@ -15262,11 +18142,12 @@ class ChannelDelivery(Model):
     """
     The extras in the total. Omitted if there are none.
     """
+    fee: Money | None = None
     fee_if_cancelled_now: Money | None = None
     guest: ReservationGuest | None = None
     guest_id: str | None = None
     """
-    The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
     """
     guests: int | None = None
     """
@@ -15304,7 +18185,6 @@ class ChannelDelivery(Model):
     The open payment, or the first that succeeded.
     """
     payout_due: Money | None = None
-    penalty: Money | None = None
     promo_code: str | None = None
     """
     The promotion code whose discount the prices have.
@@ -15361,6 +18241,10 @@ class ChannelDelivery(Model):
     """
     The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     """
+    test: bool | None = None
+    """
+    Whether it was made with a test bank, or at a demo hotel.
+    """
     time_zone: str | None = None
     """
     The hotel's time zone.
@@ -15379,40 +18263,134 @@ class ChannelDelivery(Model):
     """
     When it was last changed.
     """
-    warnings: (
-        list[
-            Literal[
-                "no_room", "room_occupied", "room_dirty", "open_balance", "overbooked", "old_revision", "not_applied"
-            ]
-            | str
-        ]
-        | None
-    ) = None
+    warnings: list[ReservationWarning] | None = None
     """
     Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
     """
 
 
-class Event(Model):
-    """
-    An event.
+_EVENT_TYPES = [
+    "availability.updated",
+    "block.created",
+    "block.released",
+    "block.updated",
+    "business_day.closed",
+    "company.created",
+    "company.updated",
+    "company_payment.created",
+    "company_payment.updated",
+    "feed.gap",
+    "folio.lines_posted",
+    "guest.created",
+    "guest.deleted",
+    "guest.merged",
+    "guest.updated",
+    "hotel.created",
+    "hotel.updated",
+    "invoice.created",
+    "invoice.updated",
+    "payment.created",
+    "payment.dispute_lost",
+    "payment.dispute_updated",
+    "payment.dispute_won",
+    "payment.disputed",
+    "payment.failed",
+    "payment.requires_action",
+    "payment.succeeded",
+    "payment.updated",
+    "rates.updated",
+    "refund.created",
+    "refund.failed",
+    "refund.succeeded",
+    "reservation.cancelled",
+    "reservation.checked_in",
+    "reservation.checked_out",
+    "reservation.confirmed",
+    "reservation.created",
+    "reservation.expired",
+    "reservation.no_show",
+    "reservation.updated",
+    "room.created",
+    "room.deleted",
+    "room.updated",
+    "sale.created",
+    "sale.reversed",
+    "stay.cancelled",
+    "stay.checked_in",
+    "stay.checked_out",
+    "stay.no_show",
+    "stay.updated",
+    "user.created",
+    "user.deleted",
+    "user.updated",
+    "webhook_endpoint.test",
+]
 
-    - `data`: The object.
-    """
 
-    created_at: datetime
-    """
-    When it happened.
-    """
-    data: EventData
-    id: str
-    """
-    `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
-    """
-    type: str
-    """
-    The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
-    """
+def _event_tag(event: Any) -> str:
+    kind = event.get("type") if isinstance(event, dict) else getattr(event, "type", None)
+    return str(kind) if kind in _EVENT_TYPES else "unknown"
+
+
+Event = Annotated[
+    Annotated[AvailabilityUpdatedEvent, Tag("availability.updated")]
+    | Annotated[BlockCreatedEvent, Tag("block.created")]
+    | Annotated[BlockReleasedEvent, Tag("block.released")]
+    | Annotated[BlockUpdatedEvent, Tag("block.updated")]
+    | Annotated[BusinessDayClosedEvent, Tag("business_day.closed")]
+    | Annotated[CompanyCreatedEvent, Tag("company.created")]
+    | Annotated[CompanyUpdatedEvent, Tag("company.updated")]
+    | Annotated[CompanyPaymentCreatedEvent, Tag("company_payment.created")]
+    | Annotated[CompanyPaymentUpdatedEvent, Tag("company_payment.updated")]
+    | Annotated[FeedGapEvent, Tag("feed.gap")]
+    | Annotated[FolioLinesPostedEvent, Tag("folio.lines_posted")]
+    | Annotated[GuestCreatedEvent, Tag("guest.created")]
+    | Annotated[GuestDeletedEvent, Tag("guest.deleted")]
+    | Annotated[GuestMergedEvent, Tag("guest.merged")]
+    | Annotated[GuestUpdatedEvent, Tag("guest.updated")]
+    | Annotated[HotelCreatedEvent, Tag("hotel.created")]
+    | Annotated[HotelUpdatedEvent, Tag("hotel.updated")]
+    | Annotated[InvoiceCreatedEvent, Tag("invoice.created")]
+    | Annotated[InvoiceUpdatedEvent, Tag("invoice.updated")]
+    | Annotated[PaymentCreatedEvent, Tag("payment.created")]
+    | Annotated[PaymentDisputeLostEvent, Tag("payment.dispute_lost")]
+    | Annotated[PaymentDisputeUpdatedEvent, Tag("payment.dispute_updated")]
+    | Annotated[PaymentDisputeWonEvent, Tag("payment.dispute_won")]
+    | Annotated[PaymentDisputedEvent, Tag("payment.disputed")]
+    | Annotated[PaymentFailedEvent, Tag("payment.failed")]
+    | Annotated[PaymentRequiresActionEvent, Tag("payment.requires_action")]
+    | Annotated[PaymentSucceededEvent, Tag("payment.succeeded")]
+    | Annotated[PaymentUpdatedEvent, Tag("payment.updated")]
+    | Annotated[RatesUpdatedEvent, Tag("rates.updated")]
+    | Annotated[RefundCreatedEvent, Tag("refund.created")]
+    | Annotated[RefundFailedEvent, Tag("refund.failed")]
+    | Annotated[RefundSucceededEvent, Tag("refund.succeeded")]
+    | Annotated[ReservationCancelledEvent, Tag("reservation.cancelled")]
+    | Annotated[ReservationCheckedInEvent, Tag("reservation.checked_in")]
+    | Annotated[ReservationCheckedOutEvent, Tag("reservation.checked_out")]
+    | Annotated[ReservationConfirmedEvent, Tag("reservation.confirmed")]
+    | Annotated[ReservationCreatedEvent, Tag("reservation.created")]
+    | Annotated[ReservationExpiredEvent, Tag("reservation.expired")]
+    | Annotated[ReservationNoShowEvent, Tag("reservation.no_show")]
+    | Annotated[ReservationUpdatedEvent, Tag("reservation.updated")]
+    | Annotated[RoomCreatedEvent, Tag("room.created")]
+    | Annotated[RoomDeletedEvent, Tag("room.deleted")]
+    | Annotated[RoomUpdatedEvent, Tag("room.updated")]
+    | Annotated[SaleCreatedEvent, Tag("sale.created")]
+    | Annotated[SaleReversedEvent, Tag("sale.reversed")]
+    | Annotated[StayCancelledEvent, Tag("stay.cancelled")]
+    | Annotated[StayCheckedInEvent, Tag("stay.checked_in")]
+    | Annotated[StayCheckedOutEvent, Tag("stay.checked_out")]
+    | Annotated[StayNoShowEvent, Tag("stay.no_show")]
+    | Annotated[StayUpdatedEvent, Tag("stay.updated")]
+    | Annotated[UserCreatedEvent, Tag("user.created")]
+    | Annotated[UserDeletedEvent, Tag("user.deleted")]
+    | Annotated[UserUpdatedEvent, Tag("user.updated")]
+    | Annotated[WebhookEndpointTestEvent, Tag("webhook_endpoint.test")]
+    | Annotated[UnknownEvent, Tag("unknown")],
+    Discriminator(_event_tag),
+]
+"""An event. Each type has a class, and one that this package does not know is an `UnknownEvent`."""
 
 
 class EventPage(Model):

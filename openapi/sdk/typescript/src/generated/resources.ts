@@ -5,9 +5,6 @@ import type { Pages } from "../pages.js";
 import { path, Resource, type Transport } from "../transport.js";
 import type * as types from "./types.gen.js";
 
-/** The version of the API that this package was made for. */
-export const API_VERSION = "2026-12-19";
-
 /** The codes of problem types. There will be further ones. */
 export type ProblemCode =
   | "address-taken"
@@ -122,7 +119,7 @@ export type ProblemCode =
   | "wrong-status"
   | (string & {});
 
-/** Operations on `authorized-apps`. */
+/** Operations on authorized apps. */
 export class AuthorizedAppsResource extends Resource {
   /**
    * List authorized apps.
@@ -147,7 +144,737 @@ export class AuthorizedAppsResource extends Resource {
   }
 }
 
-/** Operations on `cities`. */
+/** Operations on backups. */
+export class BackupsResource extends Resource {
+  /**
+   * List backups.
+   *
+   * Those of all nodes that can be reached, newest first.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListBackupsQuery, options?: CallOptions): Pages<types.BackupPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/backups`, query }, options);
+  }
+
+  /**
+   * Create a backup.
+   *
+   * One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
+   * one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
+   *
+   * Scope: `cluster:manage`.
+   */
+  create(options?: CallOptions & KeyOption): Promise<types.Backup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups`, takesKey: true }, options);
+  }
+
+  /**
+   * Delete a backup.
+   *
+   * Its file is deleted from the disk of its node.
+   *
+   * Scope: `cluster:manage`.
+   */
+  delete(backupId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/cluster/backups/${backupId}` }, options);
+  }
+
+  /**
+   * Get a backup.
+   *
+   * Any node has the state of it, as long as the node that made it can be reached.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(backupId: string, options?: CallOptions): Promise<types.Backup> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/backups/${backupId}` }, options);
+  }
+
+  /**
+   * Download a backup.
+   *
+   * `auberge restore` restores the file, with the cluster key.
+   *
+   * Scope: `cluster:manage`.
+   */
+  download(backupId: string, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/cluster/backups/${backupId}/archive` }, options);
+  }
+
+  /**
+   * Verify a backup.
+   *
+   * Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
+   * `verifying`.
+   *
+   * Scope: `cluster:manage`.
+   */
+  verify(backupId: string, options?: CallOptions & KeyOption): Promise<types.Backup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups/${backupId}/verify`, takesKey: true }, options);
+  }
+}
+
+/** Operations on blocks. */
+export class BlocksResource extends Resource {
+  /**
+   * List the blocks of a hotel.
+   *
+   * By their last check-out, also those that are released or cancelled.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListBlocksQuery, options?: CallOptions): Pages<types.BlockPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/blocks`, query }, options);
+  }
+
+  /**
+   * Create a block.
+   *
+   * A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
+   * few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.BlockCreate, options?: CallOptions & KeyOption): Promise<types.Block> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/blocks`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a block.
+   *
+   * With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, blockId: string, options?: CallOptions): Promise<types.Block> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/blocks/${blockId}` }, options);
+  }
+
+  /**
+   * Change a block.
+   *
+   * Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It cannot have fewer rooms than are picked up:
+   * 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  update(hotelId: string, blockId: string, body: types.BlockUpdate, options?: CallOptions & MatchOption): Promise<types.Block> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/blocks/${blockId}`, body }, options);
+  }
+
+  /**
+   * Get the exposure of a block's organiser.
+   *
+   * The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0 without an organiser.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getExposure(hotelId: string, blockId: string, options?: CallOptions): Promise<types.BlockExposure> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/blocks/${blockId}/exposure` }, options);
+  }
+
+  /**
+   * Release a block.
+   *
+   * Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  release(hotelId: string, blockId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Block> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/blocks/${blockId}/release`, takesKey: true }, options);
+  }
+
+  /**
+   * Replace the link of a block.
+   *
+   * Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  replaceLink(hotelId: string, blockId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Block> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/blocks/${blockId}/replace-link`, takesKey: true }, options);
+  }
+
+  /**
+   * List the reservations of a block.
+   *
+   * The oldest first, also cancelled ones, but without holds that have ended.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listReservations(hotelId: string, blockId: string, query?: types.ListBlockReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/blocks/${blockId}/reservations`, query }, options);
+  }
+
+  /**
+   * Book a rooming list.
+   *
+   * Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
+   * `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
+   * the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  importRoomingList(hotelId: string, blockId: string, body: types.RoomingList, query?: types.ImportRoomingListQuery, options?: CallOptions & KeyOption): Promise<types.RoomingListResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/blocks/${blockId}/rooming-list`, body, query, takesKey: true }, options);
+  }
+}
+
+/** Operations on books. */
+export class BooksResource extends Resource {
+  /**
+   * List the adjustments by staff.
+   *
+   * Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listAdjustments(hotelId: string, query: types.ListAdjustmentsQuery, options?: CallOptions): Pages<types.AdjustmentPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/adjustments`, query }, options);
+  }
+
+  /**
+   * Get the adjustments by staff as a table.
+   *
+   * One CSV file with all items of `listAdjustments`.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getAdjustmentsCsv(hotelId: string, query: types.GetAdjustmentsCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/adjustments.csv`, query }, options);
+  }
+
+  /**
+   * Get the state of the books.
+   *
+   * The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  get(hotelId: string, query?: types.GetBooksQuery, options?: CallOptions): Promise<types.Books> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/books`, query }, options);
+  }
+
+  /**
+   * Get the books of a period as an archive.
+   *
+   * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
+   * cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
+   * `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
+   * while it is written; after a failure, the connection ends early. It needs a recent sign-in, and is in the security log.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getArchive(hotelId: string, query: types.GetBooksArchiveQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/hotels/${hotelId}/books.zip`, query }, options);
+  }
+
+  /**
+   * List the entries of the journal.
+   *
+   * Those of the closed days of a period, by date. They never change.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listJournalEntries(hotelId: string, query: types.ListJournalEntriesQuery, options?: CallOptions): Pages<types.JournalEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/journal`, query }, options);
+  }
+
+  /**
+   * Get the journal for beancount.
+   *
+   * One file with the entries of the closed days of a period.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getJournalBeancount(hotelId: string, query: types.GetJournalBeancountQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/journal.beancount`, query }, options);
+  }
+
+  /**
+   * Get the journal as CSV.
+   *
+   * One file with the entries of the closed days of a period.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getJournalCsv(hotelId: string, query: types.GetJournalCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/journal.csv`, query }, options);
+  }
+
+  /**
+   * Get the journal as a DATEV batch.
+   *
+   * One file in Windows-1252 with the entries of the closed days of a period. A batch has one fiscal year and 99,999 rows at most.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getJournalDatev(hotelId: string, query: types.GetJournalDatevQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/journal.datev.csv`, query }, options);
+  }
+
+  /**
+   * List the balances of a ledger.
+   *
+   * A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  listLedgerBalances(hotelId: string, ledger: string, query?: types.ListLedgerBalancesQuery, options?: CallOptions): Pages<types.LedgerBalancePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/ledgers/${ledger}`, query }, options);
+  }
+
+  /**
+   * Get the trial balance.
+   *
+   * Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
+   * are the prepayments by their rate of VAT.
+   *
+   * Scope: `books:read` or `hotel:manage`.
+   */
+  getTrialBalance(hotelId: string, query?: types.GetTrialBalanceQuery, options?: CallOptions): Promise<types.TrialBalance> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/trial-balance`, query }, options);
+  }
+}
+
+/** Operations on calendar feeds. */
+export class CalendarFeedsResource extends Resource {
+  /**
+   * List the closures of rooms.
+   *
+   * The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
+   * neither our own nights that a portal repeats, nor the nights of that portal's reservations.
+   *
+   * Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
+   */
+  listClosures(hotelId: string, query: types.ListClosuresQuery, options?: CallOptions): Pages<types.ClosurePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/closures`, query }, options);
+  }
+
+  /**
+   * List the portals' calendar feeds.
+   *
+   * For managers.
+   *
+   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListCalendarFeedsQuery, options?: CallOptions): Pages<types.CalendarFeedPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/feeds`, query }, options);
+  }
+
+  /**
+   * Read a portal's calendar feed.
+   *
+   * It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
+   * return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+   *
+   * Scope: `feeds:write` or `hotel:manage`.
+   */
+  add(hotelId: string, body: types.CalendarFeedCreate, options?: CallOptions & KeyOption): Promise<types.CalendarFeed> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/feeds`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Stop reading a calendar feed.
+   *
+   * Its closures end. The reservations that were made of them stay.
+   *
+   * Scope: `feeds:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, feedId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/feeds/${feedId}` }, options);
+  }
+
+  /**
+   * Get a portal's calendar feed.
+   *
+   * With the result of its last fetch.
+   *
+   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+   */
+  get(hotelId: string, feedId: string, options?: CallOptions): Promise<types.CalendarFeed> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/feeds/${feedId}` }, options);
+  }
+
+  /**
+   * Dismiss the tasks of a calendar feed.
+   *
+   * They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
+   * their cause. No closure changes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  dismissTasks(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/feeds/${feedId}/dismiss`, takesKey: true }, options);
+  }
+
+  /**
+   * Fetch a calendar feed now.
+   *
+   * The result is in the list of feeds within some seconds.
+   *
+   * Scope: `feeds:write` or `hotel:manage`.
+   */
+  refresh(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/feeds/${feedId}/refresh`, takesKey: true }, options);
+  }
+
+  /**
+   * Make a reservation of a closure.
+   *
+   * It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
+   * neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createClosureReservation(hotelId: string, feedId: string, body: types.ClosureReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/feeds/${feedId}/reservations`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on calendars. */
+export class CalendarsResource extends Resource {
+  /**
+   * Get availability, rates and restrictions for a channel.
+   *
+   * One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
+   * A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
+   * again after midnight at the hotel, when advance-purchase windows move.
+   *
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getAri(hotelId: string, query: types.GetAriQuery, options?: CallOptions): Promise<types.Ari> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/ari`, query }, options);
+  }
+
+  /**
+   * Get the calendar of all room types.
+   *
+   * Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of `getCalendar`.
+   *
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getForHotel(hotelId: string, query: types.GetHotelCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/calendar`, query }, options);
+  }
+
+  /**
+   * Set rates, inventory or restrictions of many nights and room types.
+   *
+   * All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
+   * prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
+   *
+   * Scope: `rates:write` or `hotel:manage`.
+   */
+  setForHotel(hotelId: string, body: types.HotelCalendarUpdate, query?: types.SetHotelCalendarQuery, options?: CallOptions & MatchOption): Promise<types.CalendarUpdateResult> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/calendar`, body, query }, options);
+  }
+
+  /**
+   * List the latest changes of the calendars.
+   *
+   * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
+   *
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  listChanges(hotelId: string, query?: types.ListCalendarChangesQuery, options?: CallOptions): Pages<types.CalendarChangePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/calendar-changes`, query }, options);
+  }
+
+  /**
+   * Undo a change of a calendar.
+   *
+   * Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
+   * one first. Repeating it changes nothing.
+   *
+   * Scope: `rates:write` or `hotel:manage`.
+   */
+  undoChange(hotelId: string, changeNumber: number, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/calendar-changes/${changeNumber}` }, options);
+  }
+
+  /**
+   * Get the calendar of a room type.
+   *
+   * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights. For `If-Match`, the
+   * `ETag` holds until any of the hotel's prices, inventory or restrictions are set: a booking does not end it.
+   *
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getForRoomType(hotelId: string, roomTypeId: string, query: types.GetCalendarQuery, options?: CallOptions): Pages<types.CalendarNightPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/calendar`, query }, options);
+  }
+
+  /**
+   * Set rates, inventory or restrictions for a range of nights.
+   *
+   * Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
+   * `If-Match` takes the `ETag` of `getCalendar`.
+   *
+   * Scope: `rates:write` or `hotel:manage`.
+   */
+  setForRoomType(hotelId: string, roomTypeId: string, body: types.CalendarUpdate, query?: types.SetCalendarQuery, options?: CallOptions & MatchOption): Promise<types.CalendarUpdateResult> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/calendar`, body, query }, options);
+  }
+}
+
+/** Operations on cash book. */
+export class CashBookResource extends Resource {
+  /**
+   * Get a day of the cash book.
+   *
+   * The cash in the drawer, the takings by method, and the cash that each person has handled.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  getDay(hotelId: string, query?: types.GetCashDayQuery, options?: CallOptions): Promise<types.CashDay> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/cash-book`, query }, options);
+  }
+
+  /**
+   * List the entries of the cash book.
+   *
+   * Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  listEntries(hotelId: string, query?: types.ListCashEntriesQuery, options?: CallOptions): Pages<types.CashEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/cash-book/entries`, query }, options);
+  }
+
+  /**
+   * Add an entry to the cash book.
+   *
+   * It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
+   * balance is the cash that was counted. 422 if more would leave the drawer than it has.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createEntry(hotelId: string, body: types.CashEntryCreate, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/cash-book/entries`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get an entry of the cash book.
+   *
+   * With the number of its reversal, if it has one.
+   *
+   * Scope: `billing:write` or `books:read` or `hotel:manage`.
+   */
+  getEntry(hotelId: string, entryNumber: number, options?: CallOptions): Promise<types.CashEntry> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/cash-book/entries/${entryNumber}` }, options);
+  }
+
+  /**
+   * Reverse an entry of the cash book.
+   *
+   * For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
+   * nothing. A payment or a refund is corrected on its reservation or company.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  reverseEntry(hotelId: string, entryNumber: number, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/cash-book/entries/${entryNumber}/reverse`, takesKey: true }, options);
+  }
+}
+
+/** Operations on channel connections. */
+export class ChannelConnectionsResource extends Resource {
+  /**
+   * Disconnect the channel manager.
+   *
+   * Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/channel-connection` }, options);
+  }
+
+  /**
+   * Get the connection to a channel manager.
+   *
+   * With the channel manager's listings, the mapping, the backlog, the differences and any failure. Tokens are never returned.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  get(hotelId: string, options?: CallOptions): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/channel-connection` }, options);
+  }
+
+  /**
+   * Map rooms and rates, or switch the connection.
+   *
+   * While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
+   * bookings become reservations. A room that leaves the mapping is closed there.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  update(hotelId: string, body: types.ChannelConnectionUpdate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/channel-connection`, body }, options);
+  }
+
+  /**
+   * Connect a channel manager.
+   *
+   * Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few seconds, the
+   * `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
+   * The connection has not been tried against the live service of Beds24.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  set(hotelId: string, body: types.ChannelConnectionCreate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/channel-connection`, body }, options);
+  }
+
+  /**
+   * Close the rooms and switch off.
+   *
+   * Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
+   * that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  close(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-connection/close`, takesKey: true }, options);
+  }
+
+  /**
+   * Compare with the channel manager now.
+   *
+   * Has its listings read again. If the connection is on, all nights and bookings are compared too, as they are daily.
+   * The result is in the connection once `comparing` is false.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  compare(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-connection/compare`, takesKey: true }, options);
+  }
+
+  /**
+   * Preview what the channel manager gets.
+   *
+   * 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
+   * 404 until a listing of the channel manager has been read.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  preview(hotelId: string, query?: types.PreviewChannelConnectionQuery, options?: CallOptions): Promise<types.ChannelPreview> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/channel-connection/preview`, query }, options);
+  }
+
+  /**
+   * Replace the key of the channel manager's webhook.
+   *
+   * The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
+   *
+   * Scope: `connections:write` or `hotel:manage`.
+   */
+  replaceWebhookKey(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-connection/replace-webhook-key`, takesKey: true }, options);
+  }
+}
+
+/** Operations on channel messages. */
+export class ChannelMessagesResource extends Resource {
+  /**
+   * List the messages from portals.
+   *
+   * The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
+   * two after the departure.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListChannelMessagesQuery, options?: CallOptions): Pages<types.ChannelMessagePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/channel-messages`, query }, options);
+  }
+
+  /**
+   * Accept a message with doubts.
+   *
+   * Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need `refunds:write`. One
+   * that is absent stays as it was read. The response is that of `resolveChannelMessage`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  accept(hotelId: string, messageId: string, body?: types.ChannelAmounts, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-messages/${messageId}/accept`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Map the room of a message.
+   *
+   * Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  mapRoom(hotelId: string, messageId: string, body: types.ChannelMessageRoom, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-messages/${messageId}/map-room`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Resolve a message from a portal.
+   *
+   * Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again. 404 if a later
+   * revision has replaced the message, and 409 if it has no such problem.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  resolve(hotelId: string, messageId: string, body: types.ChannelMessageResolve, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-messages/${messageId}/resolve`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Set the rate of exchange of a message.
+   *
+   * Answers the problem `currency`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  setRate(hotelId: string, messageId: string, body: types.ChannelMessageRate, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/channel-messages/${messageId}/set-rate`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on channel reservations. */
+export class ChannelReservationsResource extends Resource {
+  /**
+   * Get a portal's reservation.
+   *
+   * With `channel:write`, one that you have delivered; with `reservations:read`, any of the hotel's. The further parts of a long
+   * or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
+   *
+   * Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, channel: string, externalId: string, options?: CallOptions): Promise<types.ChannelDelivery> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/channel-reservations/${channel}/${externalId}` }, options);
+  }
+
+  /**
+   * Deliver a portal's reservation.
+   *
+   * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
+   * differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
+   * no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
+   * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
+   *
+   * 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
+   * another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
+   *
+   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
+   * and `If-Match` takes its `ETag`.
+   *
+   * A reservation that another client or the hotel's connection has delivered gets 403, unless the token also has `desk:write`.
+   *
+   * Scope: `channel:write` or `hotel:manage`.
+   */
+  put(hotelId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions & MatchOption): Promise<types.ChannelDelivery> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/channel-reservations/${channel}/${externalId}`, body }, options);
+  }
+}
+
+/** Operations on cities. */
 export class CitiesResource extends Resource {
   /**
    * List cities.
@@ -162,7 +889,7 @@ export class CitiesResource extends Resource {
   }
 }
 
-/** Operations on `clients`. */
+/** Operations on clients. */
 export class ClientsResource extends Resource {
   /**
    * List clients.
@@ -237,9 +964,46 @@ export class ClientsResource extends Resource {
   rotateSecret(clientId: string, body?: types.OAuthClientRotateSecret, options?: CallOptions & MatchOption): Promise<types.OAuthClientCredentials> {
     return this.transport.json({ method: "POST", path: path`/v1/clients/${clientId}/secret`, body }, options);
   }
+
+  /**
+   * List the clients of a hotel.
+   *
+   * The oldest first, without those that are revoked. A client that an operator has created is listed if it works for this hotel alone,
+   * with scopes that a manager can give.
+   *
+   * Scope: `staff:read` or `staff:write`.
+   */
+  listForHotel(hotelId: string, query?: types.ListHotelClientsQuery, options?: CallOptions): Pages<types.OAuthClientPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/clients`, query }, options);
+  }
+
+  /**
+   * Create a client for a hotel.
+   *
+   * It gets tokens with `client_credentials`, and has its scopes at this hotel only. Your token must have each of them. The response
+   * contains the secret, which cannot be read again. A hotel has at most 50 clients.
+   *
+   * The reply is a secret, so `Idempotency-Key` is refused.
+   *
+   * Scope: `staff:write`.
+   */
+  createForHotel(hotelId: string, body: types.HotelClientCreate, options?: CallOptions): Promise<types.OAuthClientCredentials> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/clients`, body }, options);
+  }
+
+  /**
+   * Revoke a client of a hotel.
+   *
+   * This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are deleted.
+   *
+   * Scope: `staff:write`.
+   */
+  revokeForHotel(hotelId: string, clientId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/clients/${clientId}` }, options);
+  }
 }
 
-/** Operations on `cluster`. */
+/** Operations on cluster. */
 export class ClusterResource extends Resource {
   /**
    * Get the cluster.
@@ -262,74 +1026,6 @@ export class ClusterResource extends Resource {
    */
   listAudit(query?: types.ListAuditQuery, options?: CallOptions): Pages<types.AuditRecordPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/cluster/audit`, query }, options);
-  }
-
-  /**
-   * List backups.
-   *
-   * Those of all nodes that can be reached, newest first.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  listBackups(query?: types.ListBackupsQuery, options?: CallOptions): Pages<types.BackupPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/cluster/backups`, query }, options);
-  }
-
-  /**
-   * Create a backup.
-   *
-   * One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
-   * one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
-   *
-   * Scope: `cluster:manage`.
-   */
-  createBackup(options?: CallOptions & KeyOption): Promise<types.Backup> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups`, takesKey: true }, options);
-  }
-
-  /**
-   * Delete a backup.
-   *
-   * Its file is deleted from the disk of its node.
-   *
-   * Scope: `cluster:manage`.
-   */
-  deleteBackup(backupId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/cluster/backups/${backupId}` }, options);
-  }
-
-  /**
-   * Get a backup.
-   *
-   * Any node has the state of it, as long as the node that made it can be reached.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  getBackup(backupId: string, options?: CallOptions): Promise<types.Backup> {
-    return this.transport.json({ method: "GET", path: path`/v1/cluster/backups/${backupId}` }, options);
-  }
-
-  /**
-   * Download a backup.
-   *
-   * `auberge restore` restores the file, with the cluster key.
-   *
-   * Scope: `cluster:manage`.
-   */
-  downloadBackup(backupId: string, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/cluster/backups/${backupId}/archive` }, options);
-  }
-
-  /**
-   * Verify a backup.
-   *
-   * Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
-   * `verifying`.
-   *
-   * Scope: `cluster:manage`.
-   */
-  verifyBackup(backupId: string, options?: CallOptions & KeyOption): Promise<types.Backup> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups/${backupId}/verify`, takesKey: true }, options);
   }
 
   /**
@@ -369,76 +1065,6 @@ export class ClusterResource extends Resource {
   }
 
   /**
-   * List groups.
-   *
-   * All groups with their replicas, sorted by name.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  listGroups(query?: types.ListGroupsQuery, options?: CallOptions): Pages<types.ClusterGroupPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/cluster/groups`, query }, options);
-  }
-
-  /**
-   * Get a group.
-   *
-   * Its leader, its replicas, and any problems.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  getGroup(service: string, shard: number, options?: CallOptions): Promise<types.ClusterGroup> {
-    return this.transport.json({ method: "GET", path: path`/v1/cluster/groups/${service}/${shard}` }, options);
-  }
-
-  /**
-   * Skip a log entry.
-   *
-   * For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
-   * command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
-   * replica has stopped at this entry; 409 if another replica has applied it.
-   *
-   * Scope: `cluster:manage`.
-   */
-  skipEntry(service: string, shard: number, index: number, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/entries/${index}/skip`, takesKey: true }, options);
-  }
-
-  /**
-   * Release a parked row.
-   *
-   * Retries a parked row of a group's outbox, or drops it permanently.
-   *
-   * Scope: `cluster:manage`.
-   */
-  releaseParked(service: string, shard: number, row: number, body: types.ParkedRowRelease, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/parked/${row}`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Recover a group from one replica.
-   *
-   * For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
-   * from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
-   * forced, while another replica that can be reached has more entries.
-   *
-   * Scope: `cluster:manage`.
-   */
-  recoverGroup(service: string, shard: number, body: types.GroupRecover, options?: CallOptions & KeyOption): Promise<types.ClusterGroup> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/recover`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Unpin a group.
-   *
-   * Automatic balancing does not undo an operator's move until its group is unpinned.
-   *
-   * Scope: `cluster:manage`.
-   */
-  unpinGroup(service: string, shard: number, options?: CallOptions & KeyOption): Promise<types.ClusterBalancing> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/unpin`, takesKey: true }, options);
-  }
-
-  /**
    * Get the last hours of the nodes.
    *
    * Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a node is down it
@@ -448,132 +1074,6 @@ export class ClusterResource extends Resource {
    */
   getHistory(query?: types.GetClusterHistoryQuery, options?: CallOptions): Promise<types.ClusterHistory> {
     return this.transport.json({ method: "GET", path: path`/v1/cluster/history`, query }, options);
-  }
-
-  /**
-   * List moves.
-   *
-   * Newest first; old moves that have ended are dropped. A single node has none.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  listMoves(query?: types.ListMovesQuery, options?: CallOptions): Pages<types.ReplicaMovePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/cluster/moves`, query }, options);
-  }
-
-  /**
-   * Move a replica, or leadership.
-   *
-   * Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
-   * returns the same move.
-   *
-   * Scope: `cluster:manage`.
-   */
-  createMove(body: types.ReplicaMoveCreate, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a move.
-   *
-   * Read it again until `phase` is `done`, `failed` or `cancelled`.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  getMove(moveId: string, options?: CallOptions): Promise<types.ReplicaMove> {
-    return this.transport.json({ method: "GET", path: path`/v1/cluster/moves/${moveId}` }, options);
-  }
-
-  /**
-   * Cancel a move.
-   *
-   * Possible until the move is switching. Added replicas are removed again.
-   *
-   * Scope: `cluster:manage`.
-   */
-  cancelMove(moveId: string, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves/${moveId}/cancel`, takesKey: true }, options);
-  }
-
-  /**
-   * List nodes.
-   *
-   * Sorted by name, without decommissioned nodes.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  listNodes(query?: types.ListNodesQuery, options?: CallOptions): Pages<types.ClusterNodePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/cluster/nodes`, query }, options);
-  }
-
-  /**
-   * Get a node.
-   *
-   * Also one that was decommissioned.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  getNode(node: string, options?: CallOptions): Promise<types.ClusterNode> {
-    return this.transport.json({ method: "GET", path: path`/v1/cluster/nodes/${node}` }, options);
-  }
-
-  /**
-   * Remove a node permanently.
-   *
-   * Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
-   * the replicas and groups would be left without a spare one; a dry run lists these groups.
-   *
-   * Scope: `cluster:manage`.
-   */
-  decommissionNode(node: string, body?: types.NodeDrain, query?: types.DecommissionNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/decommission`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Drain a node.
-   *
-   * Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
-   * that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
-   * lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
-   *
-   * Scope: `cluster:manage`.
-   */
-  drainNode(node: string, body?: types.NodeDrain, query?: types.DrainNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/drain`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Kill a node to try out a failure.
-   *
-   * Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
-   * respond.
-   *
-   * Scope: `cluster:manage`.
-   */
-  killNode(node: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/kill`, takesKey: true }, options);
-  }
-
-  /**
-   * Start a node that was killed.
-   *
-   * Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
-   *
-   * Scope: `cluster:manage`.
-   */
-  startNode(node: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/start`, takesKey: true }, options);
-  }
-
-  /**
-   * Let a node take replicas again.
-   *
-   * Ends a drain.
-   *
-   * Scope: `cluster:manage`.
-   */
-  uncordonNode(node: string, options?: CallOptions & KeyOption): Promise<types.ClusterNode> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/uncordon`, takesKey: true }, options);
   }
 
   /**
@@ -625,42 +1125,6 @@ export class ClusterResource extends Resource {
   }
 
   /**
-   * Get the state of upgrades.
-   *
-   * The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
-   *
-   * Scope: `cluster:read` or `cluster:manage`.
-   */
-  getUpgrade(options?: CallOptions): Promise<types.ClusterUpgrade> {
-    return this.transport.json({ method: "GET", path: path`/v1/cluster/upgrade` }, options);
-  }
-
-  /**
-   * Begin an upgrade.
-   *
-   * Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
-   * new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
-   * through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
-   *
-   * Scope: `cluster:manage`.
-   */
-  beginUpgrade(body: types.ClusterUpgradeBegin, query?: types.BeginUpgradeQuery, options?: CallOptions & KeyOption): Promise<types.ClusterUpgradePlan> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Call an upgrade off.
-   *
-   * Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
-   * group has activated them. A token from `/v1/cluster/token` is accepted.
-   *
-   * Scope: `cluster:manage`.
-   */
-  cancelUpgrade(options?: CallOptions & KeyOption): Promise<types.ClusterUpgrade> {
-    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade/cancel`, takesKey: true }, options);
-  }
-
-  /**
    * Remove erased data from the disks.
    *
    * Each node rewrites the stores in which personal data was erased, and its log, and deletes the mail files about that data. Without
@@ -673,7 +1137,236 @@ export class ClusterResource extends Resource {
   }
 }
 
-/** Operations on `destinations`. */
+/** Operations on companies. */
+export class CompaniesResource extends Resource {
+  /**
+   * List the companies.
+   *
+   * By name, including those that are not active.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListCompaniesQuery, options?: CallOptions): Pages<types.CompanyPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/companies`, query }, options);
+  }
+
+  /**
+   * Add a company.
+   *
+   * By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.CompanyCreate, options?: CallOptions & KeyOption): Promise<types.Company> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a company.
+   *
+   * Its details and its terms. Its account is a resource of its own.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, companyId: string, options?: CallOptions): Promise<types.Company> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/companies/${companyId}` }, options);
+  }
+
+  /**
+   * Change a company.
+   *
+   * Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
+   * `active` to false.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  update(hotelId: string, companyId: string, body: types.CompanyUpdate, options?: CallOptions & MatchOption): Promise<types.Company> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/companies/${companyId}`, body }, options);
+  }
+
+  /**
+   * Get the account of a company.
+   *
+   * Its open items by age, and the reservations with charges that are on no invoice.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getAccount(hotelId: string, companyId: string, options?: CallOptions): Promise<types.CompanyAccount> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/companies/${companyId}/account` }, options);
+  }
+
+  /**
+   * Get the commission of a company.
+   *
+   * It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
+   * account. 422 for more than 5,000 reservations.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCommission(hotelId: string, companyId: string, query: types.GetCompanyCommissionQuery, options?: CallOptions): Promise<types.CompanyCommission> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/companies/${companyId}/commission`, query }, options);
+  }
+
+  /**
+   * Get an entry of an account.
+   *
+   * An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getEntry(hotelId: string, companyId: string, entryNumber: number, options?: CallOptions): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/companies/${companyId}/entries/${entryNumber}` }, options);
+  }
+
+  /**
+   * Settle invoices with the credit of a payment.
+   *
+   * Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  allocatePayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyPaymentAllocate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/entries/${entryNumber}/allocate`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Reverse a payment or a write-off of a company.
+   *
+   * For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
+   * again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  reversePayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyEntryReverse, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/entries/${entryNumber}/reverse`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Invoice a company.
+   *
+   * One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due after the company's
+   * `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+   * if it is `incomplete`, ask again.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createInvoice(hotelId: string, companyId: string, body: types.CompanyInvoiceCreate, options?: CallOptions & KeyOption): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/invoices`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Record a payment of a company.
+   *
+   * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
+   * the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createPayment(hotelId: string, companyId: string, body: types.CompanyPaymentCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/payments`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Record a refund to a company.
+   *
+   * The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
+   * people need a recent sign-in.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createRefund(hotelId: string, companyId: string, body: types.CompanyRefundCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/refunds`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Settle reservations with a portal or an agent.
+   *
+   * Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
+   * the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
+   * `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createSettlement(hotelId: string, companyId: string, body: types.CompanySettlementCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/settlements`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the statement of a company.
+   *
+   * The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getStatement(hotelId: string, companyId: string, query: types.GetCompanyStatementQuery, options?: CallOptions): Promise<types.CompanyStatement> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/companies/${companyId}/statement`, query }, options);
+  }
+
+  /**
+   * Write off an open item of a company.
+   *
+   * A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
+   * by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
+   * sign-in.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createWriteOff(hotelId: string, companyId: string, body: types.CompanyWriteOffCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/write-offs`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove the company of a reservation.
+   *
+   * The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+   * invoice for the reservation: cancel that first, or set `pays` to `nothing`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  removeForReservation(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/company` }, options);
+  }
+
+  /**
+   * Set the company of a reservation.
+   *
+   * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
+   * as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+   * replace a company that has a valid invoice for the reservation.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  setForReservation(reservationId: string, body: types.ReservationCompanyCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/company`, body }, options);
+  }
+
+  /**
+   * Remove the portal of a reservation.
+   *
+   * Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
+   * was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  removeReservationPortal(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/portal` }, options);
+  }
+
+  /**
+   * Set the portal of a reservation.
+   *
+   * Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
+   * and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
+   * reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  setReservationPortal(reservationId: string, body: types.ReservationPortalCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/portal`, body }, options);
+  }
+}
+
+/** Operations on destinations. */
 export class DestinationsResource extends Resource {
   /**
    * List destinations.
@@ -687,7 +1380,7 @@ export class DestinationsResource extends Resource {
   }
 }
 
-/** Operations on `documents`. */
+/** Operations on documents. */
 export class DocumentsResource extends Resource {
   /**
    * Render a document.
@@ -703,7 +1396,73 @@ export class DocumentsResource extends Resource {
   }
 }
 
-/** Operations on `events`. */
+/** Operations on door access. */
+export class DoorAccessResource extends Resource {
+  /**
+   * List the stays that have doors.
+   *
+   * All stays that are in house, and the expected ones whose room staff has chosen, as their events have them: with rooms and
+   * times, and without guests and amounts. A [door lock](/docs/guides/door-locks) reads it at its start, and after `feed.gap`.
+   *
+   * Scope: `stays:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListDoorAccessQuery, options?: CallOptions): Pages<types.EventStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/door-access`, query }, options);
+  }
+}
+
+/** Operations on enquiries. */
+export class EnquiriesResource extends Resource {
+  /**
+   * List the enquiries.
+   *
+   * For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/hotels/{hotel_id}/reservations`, its
+   * `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the network with the most loses its oldest.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListEnquiriesQuery, options?: CallOptions): Pages<types.EnquiryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/enquiries`, query }, options);
+  }
+
+  /**
+   * Send an enquiry.
+   *
+   * Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
+   * rooms, and the guest gets no mail until staff makes an offer. Only staff can read it afterwards. 409 `too-many-enquiries` while
+   * the hotel has 10 from the IP address, 20 from the partner, 5 of those with this mailbox, or 20 from the network and no
+   * address there has two more than this one.
+   *
+   * Scope: `reservations:write`.
+   */
+  create(hotelId: string, body: types.EnquiryCreate, options?: CallOptions & KeyOption): Promise<types.Enquiry> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/enquiries`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Dismiss enquiries.
+   *
+   * For staff. Deletes them, and sends their guests no mail.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  dismiss(hotelId: string, body: types.EnquiryDismiss, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/enquiries/dismiss`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get an enquiry.
+   *
+   * For staff. 404 once it is answered, dismissed or expired.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, enquiryId: string, options?: CallOptions): Promise<types.Enquiry> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/enquiries/${enquiryId}` }, options);
+  }
+}
+
+/** Operations on events. */
 export class EventsResource extends Resource {
   /**
    * List events.
@@ -717,14 +1476,150 @@ export class EventsResource extends Resource {
    * after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
    * and `Last-Event-ID`, and you miss nothing.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListEventsQuery, options?: CallOptions): Pages<types.EventPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/events`, query }, options);
   }
 }
 
-/** Operations on `findings`. */
+/** Operations on exports. */
+export class ExportsResource extends Resource {
+  /**
+   * Export a hotel.
+   *
+   * One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
+   *
+   * Scope: `exports:read` or `hotel:manage`.
+   */
+  getHotel(hotelId: string, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/export/hotel.jsonl` }, options);
+  }
+
+  /**
+   * Export invoices.
+   *
+   * With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+   * sign-in, and is in the security log.
+   *
+   * Scope: `exports:read` or `hotel:manage`.
+   */
+  listInvoices(hotelId: string, query?: types.ExportInvoicesQuery, options?: CallOptions): Pages<types.InvoiceRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/export/invoices`, query }, options);
+  }
+
+  /**
+   * Import the invoices of an export.
+   *
+   * For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it changes nothing.
+   * The body can have 16 MiB.
+   *
+   * Scope: `imports:write` or `hotel:manage`.
+   */
+  importInvoiceRecords(hotelId: string, body: types.InvoiceRecords, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/export/invoices`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Export records.
+   *
+   * The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
+   * order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
+   * sign-in, and is in the security log.
+   *
+   * Scope: `exports:read` or `hotel:manage`.
+   */
+  listRecords(hotelId: string, query?: types.ExportRecordsQuery, options?: CallOptions): Pages<types.OriginalRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/export/records`, query }, options);
+  }
+
+  /**
+   * Import the records of an export.
+   *
+   * For managers of the same hotel on another server, after its rooms. The entries of accounts come after the invoices. Records
+   * keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+   *
+   * A hotel that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
+   * Records from a release with another archive version are refused: upgrade the older server first.
+   *
+   * Scope: `imports:write` or `hotel:manage`.
+   */
+  importRecords(hotelId: string, body: types.OriginalRecords, options?: CallOptions & KeyOption): Promise<types.OriginalRecordsResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/export/records`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Export reservations.
+   *
+   * All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+   * is in the security log.
+   *
+   * Scope: `exports:read` or `hotel:manage`.
+   */
+  listReservations(hotelId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/export/reservations`, query }, options);
+  }
+}
+
+/** Operations on extras. */
+export class ExtrasResource extends Resource {
+  /**
+   * List the extras.
+   *
+   * In the order in which guests see them.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListExtrasQuery, options?: CallOptions): Pages<types.ExtraPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/extras`, query }, options);
+  }
+
+  /**
+   * Add an extra.
+   *
+   * Its name must be new. A hotel has at most 20.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.ExtraCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Extra> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/extras`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove an extra.
+   *
+   * Reservations that have it keep it.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, extraId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/extras/${extraId}` }, options);
+  }
+
+  /**
+   * Get an extra.
+   *
+   * The `ETag` is the version of the hotel.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, extraId: string, options?: CallOptions): Promise<types.Extra> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/extras/${extraId}` }, options);
+  }
+
+  /**
+   * Change an extra.
+   *
+   * It keeps its id under another name. Reservations keep the price that they have booked.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  update(hotelId: string, extraId: string, body: types.ExtraUpdate, options?: CallOptions & MatchOption): Promise<types.Extra> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/extras/${extraId}`, body }, options);
+  }
+}
+
+/** Operations on findings. */
 export class FindingsResource extends Resource {
   /**
    * List findings.
@@ -773,62 +1668,846 @@ export class FindingsResource extends Resource {
   }
 }
 
-/** Operations on `hotels`. */
+/** Operations on folios. */
+export class FoliosResource extends Resource {
+  /**
+   * List the folio lines of a hotel.
+   *
+   * Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
+   * changed. `reservation_id` and `line_number` identify a line. Only its `invoice_id` ever changes.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  listLines(hotelId: string, query?: types.ListFolioLinesQuery, options?: CallOptions): Pages<types.FolioLinePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/folio-lines`, query }, options);
+  }
+
+  /**
+   * Agree a price.
+   *
+   * Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
+   * difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid, which needs `refunds:write`, and a
+   * higher one is due at the hotel. 422 if it is the present price.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  agreePrice(reservationId: string, body: types.PriceAgreement, query?: types.AgreePriceQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/agree-price`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Get the bill as PDF.
+   *
+   * One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is marked as no tax
+   * document, takes no invoice number, and is also available while invoices are turned off. A hold has none.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getBill(reservationId: string, query?: types.GetBillQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/reservations/${reservationId}/bill.pdf`, query }, options);
+  }
+
+  /**
+   * Correct an amount of a portal or a former system.
+   *
+   * Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
+   * or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
+   * refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
+   * Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  correctExternalAmount(reservationId: string, body: types.ExternalAmountCorrect, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/correct-external-amount`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Explain a refund.
+   *
+   * A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
+   * makes it a discount, or confirms that it is due again. Repeating it changes nothing.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  explainRefund(reservationId: string, body: types.RefundExplain, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/explain-refund`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the folio of a reservation.
+   *
+   * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
+   * guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(reservationId: string, query?: types.GetFolioQuery, options?: CallOptions): Promise<types.Folio> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/folio`, query }, options);
+  }
+
+  /**
+   * Give a discount.
+   *
+   * It lowers its lines and their taxes in proportion, follows them to another payer, and lapses with them. If they were paid, the
+   * balance becomes negative until staff refunds it. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createDiscount(reservationId: string, body: types.FolioDiscountCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/discounts`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Post an extra or an article to a folio.
+   *
+   * As `createFolioLine`, with the name, the price and the tax from the hotel's price list.
+   *
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+   */
+  createExtra(reservationId: string, body: types.FolioExtraCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/extras`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Post a charge to a folio.
+   *
+   * It becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With `folio:write` alone, only
+   * guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or `checked_out`. Any other gets 409
+   * `wrong-status`. A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag` have
+   * the version of the reservation.
+   *
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+   */
+  createLine(reservationId: string, body: types.FolioLineCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a line of a folio.
+   *
+   * Without `reservations:read`, only your own lines are found.
+   *
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+   */
+  getLine(reservationId: string, lineNumber: number, options?: CallOptions): Promise<types.FolioLine> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}` }, options);
+  }
+
+  /**
+   * Reverse a line of a folio.
+   *
+   * Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
+   * `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
+   * Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+   */
+  reverseLine(reservationId: string, lineNumber: number, body?: types.CorrectionReason, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Split a charge.
+   *
+   * An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes and its discounts. A night or
+   * an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
+   * discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
+   * and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
+   * the version of the reservation.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  splitLine(reservationId: string, lineNumber: number, body: types.FolioLineSplit, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/split`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Move charges to another payer.
+   *
+   * Each gets a reversal and a copy with `moved_from_line_number`. Payments, and charges on a valid invoice, cannot move. Discounts go
+   * with their charges. A payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
+   * payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the
+   * reservation.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  moveLines(reservationId: string, body: types.FolioLinesMove, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/move-lines`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Set the payers of new charges.
+   *
+   * For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+   * `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  setRouting(reservationId: string, body: types.FolioRoutingCreate, options?: CallOptions & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/folio/routing`, body }, options);
+  }
+
+  /**
+   * Waive tourist tax.
+   *
+   * It covers the nights that the stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and
+   * the response is the first. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createTaxWaiver(reservationId: string, body: types.FolioTaxWaiverCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/tax-waivers`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Waive unpaid fees.
+   *
+   * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  waiveFees(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees`, takesKey: true }, options);
+  }
+
+  /**
+   * Write off a balance.
+   *
+   * Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
+   * comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
+   * People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  createWriteOff(reservationId: string, body: types.WriteOffCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/write-offs`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on front desk. */
+export class FrontDeskResource extends Resource {
+  /**
+   * List the arrivals of a date.
+   *
+   * The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listArrivals(hotelId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/arrivals`, query }, options);
+  }
+
+  /**
+   * List the departures of a date.
+   *
+   * The stays with this date of departure, one for each room. Early departures are included.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listDepartures(hotelId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/departures`, query }, options);
+  }
+
+  /**
+   * List unpaid deposits.
+   *
+   * Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
+   * the payment method `bank_transfer`. An overdue deposit cancels nothing.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listDeposits(hotelId: string, query?: types.ListDepositsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/deposits`, query }, options);
+  }
+
+  /**
+   * Get the emergency list as PDF.
+   *
+   * For working while the server is down: the guests in house, the next departures and the arrivals of the next three days, with
+   * their rooms, phone numbers and balances, and the state of each room. Set the hotel's `emergency_list_time` to have it mailed
+   * daily. With the numbers of many guests, it needs a recent sign-in.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getEmergencyList(hotelId: string, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/hotels/${hotelId}/emergency-list.pdf` }, options);
+  }
+
+  /**
+   * List the in-house guests of a date.
+   *
+   * For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
+   * have not arrived. For another date, the stays that include its night.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listInHouse(hotelId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/in-house`, query }, options);
+  }
+
+  /**
+   * Get the night audit.
+   *
+   * A business day ends by itself, at the hotel's `day_end_time`. This lists the decisions that are left: guests who have neither
+   * arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getNightAudit(hotelId: string, options?: CallOptions): Promise<types.NightAudit> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/night-audit` }, options);
+  }
+
+  /**
+   * List open options.
+   *
+   * The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
+   * release its rooms.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listOptions(hotelId: string, query?: types.ListOptionsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/options`, query }, options);
+  }
+
+  /**
+   * List overdue arrivals.
+   *
+   * For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
+   * staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listOverdueArrivals(hotelId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/overdue-arrivals`, query }, options);
+  }
+
+  /**
+   * List unpaid payment links.
+   *
+   * Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listPaymentRequests(hotelId: string, query?: types.ListPaymentRequestsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/payment-requests`, query }, options);
+  }
+
+  /**
+   * List the guest register.
+   *
+   * The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
+   * come have no entry. Numbers of
+   * documents, and the addresses of many people, need a recent sign-in and are in the security log.
+   *
+   * Scope: `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  listRegister(hotelId: string, query: types.ListRegisterQuery, options?: CallOptions): Pages<types.RegisterEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/register`, query }, options);
+  }
+
+  /**
+   * Get the guest register as CSV.
+   *
+   * One file with the entries of `listRegister`, and a row for each person.
+   *
+   * Scope: `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  getRegisterCsv(hotelId: string, query: types.GetRegisterCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/register.csv`, query }, options);
+  }
+
+  /**
+   * Get the tape chart.
+   *
+   * The confirmed stays of at most 62 nights, in their rooms, and those of open options.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getTapeChart(hotelId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/tape-chart`, query }, options);
+  }
+
+  /**
+   * Undo a check-in.
+   *
+   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoCheckIn(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-in` }, options);
+  }
+
+  /**
+   * Check a guest in.
+   *
+   * Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
+   * `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkIn(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-in`, takesKey: true }, options);
+  }
+
+  /**
+   * Undo a check-out.
+   *
+   * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
+   * again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoCheckOut(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-out` }, options);
+  }
+
+  /**
+   * Check a guest out.
+   *
+   * Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+   * with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
+   * at the end of the hotel's day. After the stay, a confirmed reservation can be checked
+   * out too: its check-in was not recorded. `warnings` has the code `open_balance` if an amount is still due. A guest who is still checked in after
+   * the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkOut(reservationId: string, body?: types.ReservationCheckOut, query?: types.CheckOutQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-out`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Undo a no-show.
+   *
+   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+   * taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoNoShow(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/no-show` }, options);
+  }
+
+  /**
+   * Mark a reservation as a no-show.
+   *
+   * For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
+   * releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  noShow(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/no-show`, takesKey: true }, options);
+  }
+
+  /**
+   * Send a guest the keys.
+   *
+   * Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
+   * arrival, once the stay is paid or guaranteed. Until then the night audit has the task `keys_withheld` on the day of arrival. 422 if
+   * the hotel has no such text, or the guest has no address.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  sendKeys(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/reservations/${reservationId}/send-keys`, takesKey: true }, options);
+  }
+}
+
+/** Operations on groups. */
+export class GroupsResource extends Resource {
+  /**
+   * List groups.
+   *
+   * All groups with their replicas, sorted by name.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListGroupsQuery, options?: CallOptions): Pages<types.ClusterGroupPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/groups`, query }, options);
+  }
+
+  /**
+   * Get a group.
+   *
+   * Its leader, its replicas, and any problems.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(service: string, shard: number, options?: CallOptions): Promise<types.ClusterGroup> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/groups/${service}/${shard}` }, options);
+  }
+
+  /**
+   * Skip a log entry.
+   *
+   * For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
+   * command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
+   * replica has stopped at this entry; 409 if another replica has applied it.
+   *
+   * Scope: `cluster:manage`.
+   */
+  skipEntry(service: string, shard: number, index: number, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/entries/${index}/skip`, takesKey: true }, options);
+  }
+
+  /**
+   * Release a parked row.
+   *
+   * Retries a parked row of a group's outbox, or drops it permanently.
+   *
+   * Scope: `cluster:manage`.
+   */
+  releaseParked(service: string, shard: number, row: number, body: types.ParkedRowRelease, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/parked/${row}`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Recover a group from one replica.
+   *
+   * For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
+   * from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
+   * forced, while another replica that can be reached has more entries.
+   *
+   * Scope: `cluster:manage`.
+   */
+  recover(service: string, shard: number, body: types.GroupRecover, options?: CallOptions & KeyOption): Promise<types.ClusterGroup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/recover`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Unpin a group.
+   *
+   * Automatic balancing does not undo an operator's move until its group is unpinned.
+   *
+   * Scope: `cluster:manage`.
+   */
+  unpin(service: string, shard: number, options?: CallOptions & KeyOption): Promise<types.ClusterBalancing> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/unpin`, takesKey: true }, options);
+  }
+}
+
+/** Operations on guests. */
+export class GuestsResource extends Resource {
+  /**
+   * List or find guests.
+   *
+   * Without `q`, all guests by name. A page of a search can be short and still have a next page.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListGuestsQuery, options?: CallOptions): Pages<types.GuestItemPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/guests`, query }, options);
+  }
+
+  /**
+   * Add a guest.
+   *
+   * For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.GuestRecordCreate, options?: CallOptions & KeyOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/guests`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a guest.
+   *
+   * The id of a record that was merged into another one returns that one, with its own `id`.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, guestId: string, options?: CallOptions): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/guests/${guestId}` }, options);
+  }
+
+  /**
+   * Change a guest.
+   *
+   * The guest's reservations keep their own contact details, to which their mails are sent.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  update(hotelId: string, guestId: string, body: types.GuestRecordUpdate, options?: CallOptions & MatchOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/guests/${guestId}`, body }, options);
+  }
+
+  /**
+   * Merge a duplicate into a guest.
+   *
+   * The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
+   * The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
+   * has more than 200 reservations: merge the other way round.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  merge(hotelId: string, guestId: string, body: types.GuestMerge, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/guests/${guestId}/merge`, body, takesKey: true }, options);
+  }
+
+  /**
+   * List the notes about a guest.
+   *
+   * The oldest first.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listNotes(hotelId: string, guestId: string, query?: types.ListGuestNotesQuery, options?: CallOptions): Pages<types.GuestNotePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/guests/${guestId}/notes`, query }, options);
+  }
+
+  /**
+   * Add a note about a guest.
+   *
+   * Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createNote(hotelId: string, guestId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestNote> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/guests/${guestId}/notes`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a note about a guest.
+   *
+   * Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  deleteNote(hotelId: string, guestId: string, noteId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/guests/${guestId}/notes/${noteId}` }, options);
+  }
+
+  /**
+   * Get a note about a guest.
+   *
+   * 404 once it is removed.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getNote(hotelId: string, guestId: string, noteId: string, options?: CallOptions): Promise<types.GuestNote> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/guests/${guestId}/notes/${noteId}` }, options);
+  }
+
+  /**
+   * List the reservations of a guest.
+   *
+   * Those that the guest has made or has a room in, the latest check-out first.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listReservations(hotelId: string, guestId: string, query?: types.ListGuestReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/guests/${guestId}/reservations`, query }, options);
+  }
+}
+
+/** Operations on hotels. */
 export class HotelsResource extends Resource {
   /**
-   * List hotels of a place.
+   * List your hotels.
    *
-   * With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
-   * mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
-   * night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
+   * Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked. Their settings are
+   * in `getHotel`.
+   *
+   * Scope: `hotel:read` or `rates:read` or `promotions:read` or `rooms:read` or `stays:read` or `reservations:read` or `payments:read` or `folio:write` or `invoices:read` or `reports:read` or `feeds:read` or `imports:write` or `privacy:write` or `staff:read` or `bank_details:write` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `feeds:write` or `connections:write` or `exports:read` or `hotel:manage` or `staff:write`.
    */
-  list(query?: types.ListHotelsQuery, options?: CallOptions): Pages<types.HotelList> {
+  list(query?: types.ListHotelsQuery, options?: CallOptions): Pages<types.HotelSummaryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/hotels`, query }, options);
+  }
+
+  /**
+   * Create a hotel.
+   *
+   * With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
+   * otherwise.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  create(body: types.HotelCreate, options?: CallOptions & KeyOption): Promise<types.Hotel> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Import hotels.
+   *
+   * Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
+   * each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
+   * object on each line (NDJSON, `application/x-ndjson`).
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  importAll(body: types.HotelCreate[], options?: CallOptions & KeyOption): Promise<types.ImportResults> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/import`, body, takesKey: true }, options);
   }
 
   /**
    * Get a hotel.
    *
-   * Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+   * With all of its room types and rate plans, including those that are off sale.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   get(hotelId: string, options?: CallOptions): Promise<types.Hotel> {
     return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}` }, options);
   }
 
   /**
-   * List the offers of a hotel for a stay.
+   * Change a hotel.
    *
-   * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
-   * cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
-   * item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
+   * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
+   * open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  listOffers(hotelId: string, query: types.ListOffersQuery, options?: CallOptions): Pages<types.OfferPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/offers`, query }, options);
+  update(hotelId: string, body: types.HotelUpdate, query?: types.UpdateHotelQuery, options?: CallOptions & MatchOption): Promise<types.Hotel> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}`, body, query }, options);
   }
 
   /**
-   * List the lowest prices of a hotel by night.
+   * Close the lost period.
    *
-   * One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because all of them are
-   * in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
+   * Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
+   * for good. Without a lost period it changes nothing.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  listNightPrices(hotelId: string, query: types.ListNightPricesQuery, options?: CallOptions): Pages<types.HotelNightPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/prices`, query }, options);
+  closeLostPeriod(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/lost-period/close`, takesKey: true }, options);
   }
 
   /**
-   * List the reviews of a hotel.
+   * Review a surge of reservations.
    *
-   * Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then it is the rating
-   * with which the hotel was imported.
+   * Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
+   * `reinstateReservation` takes it back. Reservations that are not in that list, for example because they were paid since, stay as they are.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  listReviews(hotelId: string, query?: types.ListReviewsQuery, options?: CallOptions): Pages<types.ReviewPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/reviews`, query }, options);
+  reviewSurge(hotelId: string, body: types.SurgeReview, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/surge/review`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the progress of a change of taxes.
+   *
+   * After a hotel's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  getTaxChange(hotelId: string, options?: CallOptions): Promise<types.TaxChange> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/tax-change` }, options);
   }
 }
 
-/** Operations on `invoices`. */
+/** Operations on housekeeping. */
+export class HousekeepingResource extends Resource {
+  /**
+   * Get the head counts of a night.
+   *
+   * The people in each room, with their cots, meals and extras. The breakfast list of a morning is that of the night before.
+   *
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  getHeadCounts(hotelId: string, query: types.GetHeadCountsQuery, options?: CallOptions): Promise<types.HeadCounts> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/head-counts`, query }, options);
+  }
+
+  /**
+   * List the faults of rooms.
+   *
+   * Those that are open, by the number of their room.
+   *
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  listRoomFaults(hotelId: string, query?: types.ListRoomFaultsQuery, options?: CallOptions): Pages<types.RoomFaultPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/room-faults`, query }, options);
+  }
+
+  /**
+   * Close a fault of a room.
+   *
+   * Without `desk:write`, only your own can be closed. Repeating it changes nothing.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  closeRoomFault(hotelId: string, roomId: string, body: types.RoomFaultReport, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/close-fault`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the minibar of a room.
+   *
+   * The articles, and the stays that can be charged for them. It names no guest and no reservation.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  getMinibar(hotelId: string, roomId: string, options?: CallOptions): Promise<types.Minibar> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/minibar` }, options);
+  }
+
+  /**
+   * Reverse an article of a minibar.
+   *
+   * 409 `not-reversible` unless its line is `reversible`. The front desk corrects others with `reverseFolioLine`.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  reverseMinibarLine(hotelId: string, roomId: string, lineNumber: number, body: types.MinibarReversal, options?: CallOptions & KeyOption): Promise<types.Minibar> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/minibar/lines/${lineNumber}/reverse`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Post articles of a minibar.
+   *
+   * Charges them to a stay at their listed prices, all or none. Send an `Idempotency-Key`, so that a retry does not charge twice.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  postMinibar(hotelId: string, roomId: string, body: types.MinibarPosting, options?: CallOptions & KeyOption): Promise<types.Minibar> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/minibar/post`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Report a fault of a room.
+   *
+   * The front desk sees it among its tasks. The room stays on sale, and has at most 10 faults. Repeating it changes nothing.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  reportRoomFault(hotelId: string, roomId: string, body: types.RoomFaultReport, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/report-fault`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on invoices. */
 export class InvoicesResource extends Resource {
+  /**
+   * List the invoices of a hotel.
+   *
+   * With their credit notes, the newest first; with `updated_since`, the latest change first.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/invoices`, query }, options);
+  }
+
+  /**
+   * List reservations without an invoice.
+   *
+   * Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
+   * before the hotel was moved to this server, those of erased guests, and those whose invoice would have lacked the
+   * hotel's `vat_id` or a required address. The oldest come first. `getUninvoicedCharges` names the detail.
+   * Call `createInvoice` for each payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listUninvoicedReservations(hotelId: string, query?: types.ListUninvoicedReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/uninvoiced-reservations`, query }, options);
+  }
+
   /**
    * Get an invoice or a credit note.
    *
@@ -873,48 +2552,201 @@ export class InvoicesResource extends Resource {
   getXml(invoiceId: string, options?: CallOptions): Promise<string> {
     return this.transport.text({ method: "GET", path: path`/v1/invoices/${invoiceId}/invoice.xml` }, options);
   }
+
+  /**
+   * List the invoices of a reservation.
+   *
+   * With their credit notes, in the order of their issue.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  listForReservation(reservationId: string, query?: types.ListReservationInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/invoices`, query }, options);
+  }
+
+  /**
+   * Issue an invoice.
+   *
+   * It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
+   * card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
+   * credit notes, and is mailed to its payer. Without a `vat_id` of the hotel it is a plain bill.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  create(reservationId: string, body: types.InvoiceCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/invoices`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the charges without an invoice.
+   *
+   * For staff: each payer's sum, and the detail without which its invoice is withheld. Set the hotel's `vat_id`, or call
+   * `createInvoice` with a `buyer`.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getUninvoicedCharges(reservationId: string, options?: CallOptions): Promise<types.UninvoicedCharges> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/uninvoiced-charges` }, options);
+  }
 }
 
-/** Operations on `keys`. */
-export class SigningKeysResource extends Resource {
+/** Operations on moves. */
+export class MovesResource extends Resource {
   /**
-   * List signing keys.
+   * List moves.
    *
-   * All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
+   * Newest first; old moves that have ended are dropped. A single node has none.
    *
    * Scope: `cluster:read` or `cluster:manage`.
    */
-  list(query?: types.ListSigningKeysQuery, options?: CallOptions): Pages<types.SigningKeyPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/keys`, query }, options);
+  list(query?: types.ListMovesQuery, options?: CallOptions): Pages<types.ReplicaMovePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/moves`, query }, options);
   }
 
   /**
-   * Rotate signing keys.
+   * Move a replica, or leadership.
    *
-   * Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
-   * before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
-   * Keys also rotate by themselves, every 30 days.
+   * Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
+   * returns the same move.
    *
    * Scope: `cluster:manage`.
    */
-  rotate(options?: CallOptions & KeyOption): Promise<types.SigningKeyPage> {
-    return this.transport.json({ method: "POST", path: path`/v1/keys`, takesKey: true }, options);
+  create(body: types.ReplicaMoveCreate, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves`, body, takesKey: true }, options);
   }
 
   /**
-   * Withdraw a signing key.
+   * Get a move.
    *
-   * For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
-   * again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
+   * Read it again until `phase` is `done`, `failed` or `cancelled`.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(moveId: string, options?: CallOptions): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/moves/${moveId}` }, options);
+  }
+
+  /**
+   * Cancel a move.
+   *
+   * Possible until the move is switching. Added replicas are removed again.
    *
    * Scope: `cluster:manage`.
    */
-  withdraw(keyId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/keys/${keyId}` }, options);
+  cancel(moveId: string, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves/${moveId}/cancel`, takesKey: true }, options);
   }
 }
 
-/** Operations on `payment-settings`. */
+/** Operations on nodes. */
+export class NodesResource extends Resource {
+  /**
+   * List nodes.
+   *
+   * Sorted by name, without decommissioned nodes.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListNodesQuery, options?: CallOptions): Pages<types.ClusterNodePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/nodes`, query }, options);
+  }
+
+  /**
+   * Get a node.
+   *
+   * Also one that was decommissioned.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(node: string, options?: CallOptions): Promise<types.ClusterNode> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/nodes/${node}` }, options);
+  }
+
+  /**
+   * Remove a node permanently.
+   *
+   * Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
+   * the replicas and groups would be left without a spare one; a dry run lists these groups.
+   *
+   * Scope: `cluster:manage`.
+   */
+  decommission(node: string, body?: types.NodeDrain, query?: types.DecommissionNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/decommission`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Drain a node.
+   *
+   * Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
+   * that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
+   * lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
+   *
+   * Scope: `cluster:manage`.
+   */
+  drain(node: string, body?: types.NodeDrain, query?: types.DrainNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/drain`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Kill a node to try out a failure.
+   *
+   * Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
+   * respond.
+   *
+   * Scope: `cluster:manage`.
+   */
+  kill(node: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/kill`, takesKey: true }, options);
+  }
+
+  /**
+   * Start a node that was killed.
+   *
+   * Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
+   *
+   * Scope: `cluster:manage`.
+   */
+  start(node: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/start`, takesKey: true }, options);
+  }
+
+  /**
+   * Let a node take replicas again.
+   *
+   * Ends a drain.
+   *
+   * Scope: `cluster:manage`.
+   */
+  uncordon(node: string, options?: CallOptions & KeyOption): Promise<types.ClusterNode> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/uncordon`, takesKey: true }, options);
+  }
+}
+
+/** Operations on offers. */
+export class OffersResource extends Resource {
+  /**
+   * List the offers of a hotel for a stay.
+   *
+   * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
+   * cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
+   * item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
+   */
+  list(hotelId: string, query: types.ListOffersQuery, options?: CallOptions): Pages<types.OfferPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/offers`, query }, options);
+  }
+
+  /**
+   * List the lowest prices of a hotel by night.
+   *
+   * One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because all of them are
+   * in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
+   */
+  listNightPrices(hotelId: string, query: types.ListNightPricesQuery, options?: CallOptions): Pages<types.HotelNightPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/prices`, query }, options);
+  }
+}
+
+/** Operations on payment settings. */
 export class PaymentSettingsResource extends Resource {
   /**
    * Get the settings for a card form.
@@ -927,7 +2759,7 @@ export class PaymentSettingsResource extends Resource {
   }
 }
 
-/** Operations on `payments`. */
+/** Operations on payments. */
 export class PaymentsResource extends Resource {
   /**
    * List payments.
@@ -958,8 +2790,8 @@ export class PaymentsResource extends Resource {
    * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
    *
    * Staff of the hotel records money that it has received with the payment method `cash`, `card_terminal`, `bank_transfer` or the
-   * id of one of the property's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
-   * is credit. Cash that settles the balance to the property's `cash_step_amount` has its difference written off.
+   * id of one of the hotel's `payment_methods`: any amount, also after a cancellation. It confirms a held reservation, and an excess
+   * is credit. Cash that settles the balance to the hotel's `cash_step_amount` has its difference written off.
    *
    * Scope: `payments:write` or `billing:write` or `hotel:manage`.
    */
@@ -990,29 +2822,6 @@ export class PaymentsResource extends Resource {
    */
   cancel(paymentId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
     return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/cancel`, takesKey: true }, options);
-  }
-
-  /**
-   * List the refund receipts of a payment.
-   *
-   * A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
-   * money of a refund later, another refund receipt `reverses` the first one.
-   *
-   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-   */
-  listCreditNotes(paymentId: string, query?: types.ListCreditNotesQuery, options?: CallOptions): Pages<types.CreditNotePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/payments/${paymentId}/credit-notes`, query }, options);
-  }
-
-  /**
-   * Get a refund receipt as PDF.
-   *
-   * The document that the guest got with the mail about the refund.
-   *
-   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-   */
-  getCreditNote(paymentId: string, number: string, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/payments/${paymentId}/credit-notes/${number}/credit-note.pdf` }, options);
   }
 
   /**
@@ -1054,44 +2863,6 @@ export class PaymentsResource extends Resource {
   }
 
   /**
-   * Refund a payment.
-   *
-   * For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
-   * `beyond_credit` or `lines`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
-   * counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
-   *
-   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-   */
-  createRefund(paymentId: string, body: types.RefundCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Retry a refund that failed.
-   *
-   * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-   * `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
-   * payer's present credit: make a new refund of the credit then.
-   *
-   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-   */
-  retryRefund(paymentId: string, refundId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/retry`, takesKey: true }, options);
-  }
-
-  /**
-   * Settle a refund that failed.
-   *
-   * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
-   * refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
-   *
-   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
-   */
-  settleRefund(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body, takesKey: true }, options);
-  }
-
-  /**
    * Void a payment.
    *
    * For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
@@ -1103,9 +2874,96 @@ export class PaymentsResource extends Resource {
   voidPayment(paymentId: string, body: types.PaymentVoid, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
     return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/void`, body, takesKey: true }, options);
   }
+
+  /**
+   * Charge the saved card.
+   *
+   * After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
+   * reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+   *
+   * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
+   * hotel's `card_incidentals_max_amount`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+   * in the security log.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  chargeSavedCard(reservationId: string, body?: types.SavedCardCharge, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Mail the guest a payment link.
+   *
+   * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
+   * payment is open.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  sendLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
+  }
 }
 
-/** Operations on `privacy`. */
+/** Operations on photos. */
+export class PhotosResource extends Resource {
+  /**
+   * List the photos of a hotel.
+   *
+   * In their order, without those of other servers, which the hotel names itself.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListPhotosQuery, options?: CallOptions): Pages<types.HotelPhotoPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/photos`, query }, options);
+  }
+
+  /**
+   * Add a photo to a hotel.
+   *
+   * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel has at
+   * most 60 photos, with those of its room types. A file is not added twice for the same place.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.HotelPhotoCreate, options?: CallOptions & KeyOption): Promise<types.HotelPhoto> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/photos`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a photo.
+   *
+   * Its files are deleted as well.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, photoId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/photos/${photoId}` }, options);
+  }
+
+  /**
+   * Get a photo.
+   *
+   * Its description and its size. The file is at `path`.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, photoId: string, options?: CallOptions): Promise<types.HotelPhoto> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/photos/${photoId}` }, options);
+  }
+
+  /**
+   * Change a photo.
+   *
+   * Its description, its room type, or its place among the photos of the hotel.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  update(hotelId: string, photoId: string, body: types.HotelPhotoUpdate, options?: CallOptions & MatchOption): Promise<types.HotelPhoto> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/photos/${photoId}`, body }, options);
+  }
+}
+
+/** Operations on privacy. */
 export class PrivacyResource extends Resource {
   /**
    * Erase a person's data.
@@ -1123,8 +2981,8 @@ export class PrivacyResource extends Resource {
   /**
    * Export a person's data.
    *
-   * Managers get the person's guest records and reservations at their properties, with payments and reviews. Administrators get those
-   * of all properties, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
+   * Managers get the person's guest records and reservations at their hotels, with payments and reviews. Administrators get those
+   * of all hotels, and the account. People need a recent sign-in. An unknown address or guest has an empty export. If several
    * people use an address, the request needs `name` or `all`.
    *
    * Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
@@ -1134,1252 +2992,8 @@ export class PrivacyResource extends Resource {
   }
 }
 
-/** Operations on `properties`. */
-export class PropertiesResource extends Resource {
-  /**
-   * List the properties that you manage.
-   *
-   * Sorted by id, including those that cannot be booked.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  list(query?: types.ListPropertiesQuery, options?: CallOptions): Pages<types.PropertyPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties`, query }, options);
-  }
-
-  /**
-   * Create a property.
-   *
-   * With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
-   * otherwise.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  create(body: types.PropertyCreate, options?: CallOptions & KeyOption): Promise<types.Property> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Import properties.
-   *
-   * Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
-   * each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
-   * object on each line (NDJSON, `application/x-ndjson`).
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  importAll(body: types.PropertyCreate[], options?: CallOptions & KeyOption): Promise<types.ImportResults> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/import`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a property.
-   *
-   * With all of its room types and rate plans, including those that are off sale.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  get(hotelId: string, options?: CallOptions): Promise<types.Property> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}` }, options);
-  }
-
-  /**
-   * Change a property.
-   *
-   * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
-   * open nights and extras of existing reservations, within about a minute: see `getTaxChange`.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  update(hotelId: string, body: types.PropertyUpdate, query?: types.UpdatePropertyQuery, options?: CallOptions & MatchOption): Promise<types.Property> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}`, body, query }, options);
-  }
-
-  /**
-   * List the adjustments by staff.
-   *
-   * Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  listAdjustments(hotelId: string, query: types.ListAdjustmentsQuery, options?: CallOptions): Pages<types.AdjustmentPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/adjustments`, query }, options);
-  }
-
-  /**
-   * Get the adjustments by staff as a table.
-   *
-   * One CSV file with all items of `listAdjustments`.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  getAdjustmentsCsv(hotelId: string, query: types.GetAdjustmentsCsvQuery, options?: CallOptions): Promise<string> {
-    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/adjustments.csv`, query }, options);
-  }
-
-  /**
-   * Get availability, rates and restrictions for a channel.
-   *
-   * One item for each night of each public rate plan that is on sale, with all restrictions of the calendar and of the rate plan.
-   * A stay is offered to guests exactly if these allow it. At most 732 nights and 2,000,000 amounts; there is one page. Read it
-   * again after midnight at the property, when advance-purchase windows move.
-   *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getAri(hotelId: string, query: types.GetAriQuery, options?: CallOptions): Promise<types.Ari> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/ari`, query }, options);
-  }
-
-  /**
-   * List the arrivals of a date.
-   *
-   * The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listArrivals(hotelId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/arrivals`, query }, options);
-  }
-
-  /**
-   * List the blocks of a property.
-   *
-   * By their last check-out, also those that are released or cancelled.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listBlocks(hotelId: string, query?: types.ListBlocksQuery, options?: CallOptions): Pages<types.BlockPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/blocks`, query }, options);
-  }
-
-  /**
-   * Create a block.
-   *
-   * A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
-   * few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createBlock(hotelId: string, body: types.BlockCreate, options?: CallOptions & KeyOption): Promise<types.Block> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a block.
-   *
-   * With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getBlock(hotelId: string, blockId: string, options?: CallOptions): Promise<types.Block> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/blocks/${blockId}` }, options);
-  }
-
-  /**
-   * Change a block.
-   *
-   * Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
-   * 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  updateBlock(hotelId: string, blockId: string, body: types.BlockUpdate, options?: CallOptions & MatchOption): Promise<types.Block> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/blocks/${blockId}`, body }, options);
-  }
-
-  /**
-   * Get the exposure of a block's organiser.
-   *
-   * The amount that is billed to the organiser so far, and the amount if every room is picked up. Both are 0 without an organiser.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getBlockExposure(hotelId: string, blockId: string, options?: CallOptions): Promise<types.BlockExposure> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/blocks/${blockId}/exposure` }, options);
-  }
-
-  /**
-   * Release a block.
-   *
-   * Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  releaseBlock(hotelId: string, blockId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Block> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks/${blockId}/release`, takesKey: true }, options);
-  }
-
-  /**
-   * Replace the link of a block.
-   *
-   * Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  replaceBlockLink(hotelId: string, blockId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Block> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks/${blockId}/replace-link`, takesKey: true }, options);
-  }
-
-  /**
-   * List the reservations of a block.
-   *
-   * The oldest first, also cancelled ones, but without holds that have ended.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listBlockReservations(hotelId: string, blockId: string, query?: types.ListBlockReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/blocks/${blockId}/reservations`, query }, options);
-  }
-
-  /**
-   * Book a rooming list.
-   *
-   * Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
-   * `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
-   * the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  importRoomingList(hotelId: string, blockId: string, body: types.RoomingList, query?: types.ImportRoomingListQuery, options?: CallOptions & KeyOption): Promise<types.RoomingListResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks/${blockId}/rooming-list`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Get the state of the books.
-   *
-   * The open day, and the closed days of a period of at most 732 days with their hashes. `auberge check` verifies these.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  getBooks(hotelId: string, query?: types.GetBooksQuery, options?: CallOptions): Promise<types.Books> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/books`, query }, options);
-  }
-
-  /**
-   * Get the books of a period as an archive.
-   *
-   * A ZIP file for the accountant: the journal of the closed days as CSV, for beancount and as DATEV batches, the trial balance, the
-   * cash book, and the invoices and credit notes that were issued in the period, at most 20,000, with their list. The folder
-   * `chains` has the hash chains of both days and invoices, which the script in the guide to the books verifies. The file is sent
-   * while it is written; after a failure, the connection ends early. It needs a recent sign-in, and is in the security log.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  getBooksArchive(hotelId: string, query: types.GetBooksArchiveQuery, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${hotelId}/books.zip`, query }, options);
-  }
-
-  /**
-   * Get the calendar of all room types.
-   *
-   * Rates, availability and restrictions for at most 732 nights. There is one page.
-   *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getCalendars(hotelId: string, query: types.GetPropertyCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar`, query }, options);
-  }
-
-  /**
-   * Set rates, inventory or restrictions of many nights and room types.
-   *
-   * All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
-   * prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
-   *
-   * Scope: `rates:write` or `hotel:manage`.
-   */
-  setCalendars(hotelId: string, body: types.PropertyCalendarUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/calendar`, body }, options);
-  }
-
-  /**
-   * List the latest changes of the calendars.
-   *
-   * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
-   *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  listCalendarChanges(hotelId: string, query?: types.ListCalendarChangesQuery, options?: CallOptions): Pages<types.CalendarChangePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar-changes`, query }, options);
-  }
-
-  /**
-   * Undo a change of a calendar.
-   *
-   * Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
-   * one first. Repeating it changes nothing.
-   *
-   * Scope: `rates:write` or `hotel:manage`.
-   */
-  undoCalendarChange(hotelId: string, changeNumber: number, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/calendar-changes/${changeNumber}` }, options);
-  }
-
-  /**
-   * Get a day of the cash book.
-   *
-   * The cash in the drawer, the takings by method, and the cash that each person has handled.
-   *
-   * Scope: `billing:write` or `books:read` or `hotel:manage`.
-   */
-  getCashDay(hotelId: string, query?: types.GetCashDayQuery, options?: CallOptions): Promise<types.CashDay> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book`, query }, options);
-  }
-
-  /**
-   * List the entries of the cash book.
-   *
-   * Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
-   *
-   * Scope: `billing:write` or `books:read` or `hotel:manage`.
-   */
-  listCashEntries(hotelId: string, query?: types.ListCashEntriesQuery, options?: CallOptions): Pages<types.CashEntryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book/entries`, query }, options);
-  }
-
-  /**
-   * Add an entry to the cash book.
-   *
-   * It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
-   * balance is the cash that was counted. 422 if more would leave the drawer than it has.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createCashEntry(hotelId: string, body: types.CashEntryCreate, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/cash-book/entries`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get an entry of the cash book.
-   *
-   * With the number of its reversal, if it has one.
-   *
-   * Scope: `billing:write` or `books:read` or `hotel:manage`.
-   */
-  getCashEntry(hotelId: string, entryNumber: number, options?: CallOptions): Promise<types.CashEntry> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/cash-book/entries/${entryNumber}` }, options);
-  }
-
-  /**
-   * Reverse an entry of the cash book.
-   *
-   * For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
-   * nothing. A payment or a refund is corrected on its reservation or company.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  reverseCashEntry(hotelId: string, entryNumber: number, options?: CallOptions & KeyOption): Promise<types.CashEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/cash-book/entries/${entryNumber}/reverse`, takesKey: true }, options);
-  }
-
-  /**
-   * Disconnect the channel manager.
-   *
-   * Deletes the mapping and revokes the tokens. Reservations stay. The channel manager keeps selling with its last values.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  deleteChannelConnection(hotelId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/channel-connection` }, options);
-  }
-
-  /**
-   * Get the connection to a channel manager.
-   *
-   * With the channel manager's properties, the mapping, the backlog, the differences and any failure. Tokens are never returned.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  getChannelConnection(hotelId: string, options?: CallOptions): Promise<types.ChannelConnection> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-connection` }, options);
-  }
-
-  /**
-   * Map rooms and rates, or switch the connection.
-   *
-   * While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
-   * bookings become reservations. A room that leaves the mapping is closed there.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  updateChannelConnection(hotelId: string, body: types.ChannelConnectionUpdate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/channel-connection`, body }, options);
-  }
-
-  /**
-   * Connect a channel manager.
-   *
-   * Exchanges an invite code of Beds24 for tokens, and reads the account's properties. If that takes more than a few seconds, the
-   * `status` is still `connecting`. A refused code is the connection's `failure`. An existing connection keeps its mapping.
-   * The connection has not been tried against the live service of Beds24.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  setChannelConnection(hotelId: string, body: types.ChannelConnectionCreate, options?: CallOptions & MatchOption): Promise<types.ChannelConnection> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/channel-connection`, body }, options);
-  }
-
-  /**
-   * Close the rooms and switch off.
-   *
-   * Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
-   * that was read back, which takes a few minutes, and then switches itself off. Setting `active` ends this at once.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  closeChannelConnection(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/close`, takesKey: true }, options);
-  }
-
-  /**
-   * Compare with the channel manager now.
-   *
-   * Has its properties read again. If the connection is on, all nights and bookings are compared too, as they are daily.
-   * The result is in the connection once `comparing` is false.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  compareChannelConnection(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/compare`, takesKey: true }, options);
-  }
-
-  /**
-   * Preview what the channel manager gets.
-   *
-   * 14 nights of each mapped room, and notes on all 500 nights that are sent. Without a stored mapping, one is suggested by names.
-   * 404 until a property of the channel manager has been read.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  previewChannelConnection(hotelId: string, query?: types.PreviewChannelConnectionQuery, options?: CallOptions): Promise<types.ChannelPreview> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-connection/preview`, query }, options);
-  }
-
-  /**
-   * Replace the key of the channel manager's webhook.
-   *
-   * The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
-   *
-   * Scope: `connections:write` or `hotel:manage`.
-   */
-  replaceChannelWebhookKey(hotelId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.ChannelConnection> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-connection/replace-webhook-key`, takesKey: true }, options);
-  }
-
-  /**
-   * List the messages from portals.
-   *
-   * The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
-   * two after the departure.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listChannelMessages(hotelId: string, query?: types.ListChannelMessagesQuery, options?: CallOptions): Pages<types.ChannelMessagePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/channel-messages`, query }, options);
-  }
-
-  /**
-   * Resolve a message from a portal.
-   *
-   * Answers one of its `problems`, and returns the message after it was applied again. A room and a rate also hold for the later
-   * revisions of this booking. 404 if a later revision has replaced the message, and 409 if it has no such problem.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  resolveChannelMessage(hotelId: string, messageId: string, body: types.ChannelMessageResolve, options?: CallOptions & KeyOption): Promise<types.ChannelMessage> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/channel-messages/${messageId}/resolve`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a portal's reservation.
-   *
-   * With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
-   * or large one have the ids `ID%2Fpart-2` and so on. 202 returns its message, if that has made no reservation.
-   *
-   * Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getChannelReservation(hotelId: string, channel: string, externalId: string, options?: CallOptions): Promise<types.ChannelDelivery> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}` }, options);
-  }
-
-  /**
-   * Deliver a portal's reservation.
-   *
-   * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
-   * differences from the last one, so the desk's changes stay, and it never refunds or charges. Restrictions do not apply. If
-   * no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
-   * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
-   *
-   * 202 returns the stored `channel_message` instead, which need not be sent again. It waits for staff if it has an unknown room type,
-   * another currency, or a change that clashes with the desk's, and while it is `requested`. Its known rooms are taken meanwhile.
-   *
-   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/part-2` and so on. The response is the first,
-   * and `If-Match` takes its `ETag`.
-   *
-   * A reservation that another client or the property's connection has delivered gets 403, unless the token also has `desk:write`.
-   *
-   * Scope: `channel:write` or `hotel:manage`.
-   */
-  putChannelReservation(hotelId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions & MatchOption): Promise<types.ChannelDelivery> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}`, body }, options);
-  }
-
-  /**
-   * List the closures of rooms.
-   *
-   * The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
-   * neither our own nights that a portal repeats, nor the nights of that portal's reservations.
-   *
-   * Scope: `rooms:read` or `feeds:read` or `hotel:write` or `rooms:write` or `desk:write` or `feeds:write` or `exports:read` or `hotel:manage`.
-   */
-  listClosures(hotelId: string, query: types.ListClosuresQuery, options?: CallOptions): Pages<types.ClosurePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/closures`, query }, options);
-  }
-
-  /**
-   * List the companies.
-   *
-   * By name, including those that are not active.
-   *
-   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  listCompanies(hotelId: string, query?: types.ListCompaniesQuery, options?: CallOptions): Pages<types.CompanyPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/companies`, query }, options);
-  }
-
-  /**
-   * Add a company.
-   *
-   * By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createCompany(hotelId: string, body: types.CompanyCreate, options?: CallOptions & KeyOption): Promise<types.Company> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a company.
-   *
-   * Its details and its terms. Its account is a resource of its own.
-   *
-   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  getCompany(hotelId: string, companyId: string, options?: CallOptions): Promise<types.Company> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}` }, options);
-  }
-
-  /**
-   * Change a company.
-   *
-   * Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
-   * `active` to false.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  updateCompany(hotelId: string, companyId: string, body: types.CompanyUpdate, options?: CallOptions & MatchOption): Promise<types.Company> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/companies/${companyId}`, body }, options);
-  }
-
-  /**
-   * Get the account of a company.
-   *
-   * Its open items by age, and the reservations with charges that are on no invoice.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  getCompanyAccount(hotelId: string, companyId: string, options?: CallOptions): Promise<types.CompanyAccount> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/account` }, options);
-  }
-
-  /**
-   * Get the commission of a company.
-   *
-   * It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
-   * account. 422 for more than 5,000 reservations.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  getCompanyCommission(hotelId: string, companyId: string, query: types.GetCompanyCommissionQuery, options?: CallOptions): Promise<types.CompanyCommission> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/commission`, query }, options);
-  }
-
-  /**
-   * Get an entry of an account.
-   *
-   * An invoice, a credit note, a payment, a refund, a write-off or a reversal, with its open amount and its allocations.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  getCompanyEntry(hotelId: string, companyId: string, entryNumber: number, options?: CallOptions): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}` }, options);
-  }
-
-  /**
-   * Settle invoices with the credit of a payment.
-   *
-   * Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  allocateCompanyPayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyPaymentAllocate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/allocate`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Reverse a payment or a write-off of a company.
-   *
-   * For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
-   * again. Returns the reversal. Repeating it changes nothing. People need a recent sign-in, except for a write-off.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  reverseCompanyPayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyEntryReverse, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/reverse`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Invoice a company.
-   *
-   * One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
-   * `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
-   * if it is `incomplete`, ask again.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createCompanyInvoice(hotelId: string, companyId: string, body: types.CompanyInvoiceCreate, options?: CallOptions & KeyOption): Promise<types.Invoice> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/invoices`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Record a payment of a company.
-   *
-   * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
-   * the write-offs of the invoices that it names, or else the company's bad debts. The rest stays as credit.
-   * With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createCompanyPayment(hotelId: string, companyId: string, body: types.CompanyPaymentCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/payments`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Settle reservations with a portal or an agent.
-   *
-   * Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
-   * the account's other open items, and then against the `payout`. A difference stays open until it is paid or written off.
-   * `reverseCompanyPayment` takes the entry back. If a reservation changes later, the difference is unsettled again.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createCompanySettlement(hotelId: string, companyId: string, body: types.CompanySettlementCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/settlements`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get the statement of a company.
-   *
-   * The opening balance, the entries of a period, and the closing balance; 422 for more than 5,000 entries.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  getCompanyStatement(hotelId: string, companyId: string, query: types.GetCompanyStatementQuery, options?: CallOptions): Promise<types.CompanyStatement> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/statement`, query }, options);
-  }
-
-  /**
-   * Write off an open item of a company.
-   *
-   * A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
-   * by the invoice's VAT rates. A credit note reverses it, and so does a later payment as far as it covers it. People need a recent
-   * sign-in.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  createCompanyWriteOff(hotelId: string, companyId: string, body: types.CompanyWriteOffCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/write-offs`, body, takesKey: true }, options);
-  }
-
-  /**
-   * List the departures of a date.
-   *
-   * The stays with this date of departure, one for each room. Early departures are included.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listDepartures(hotelId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.HotelStayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/departures`, query }, options);
-  }
-
-  /**
-   * List unpaid deposits.
-   *
-   * Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
-   * the payment method `bank_transfer`. An overdue deposit cancels nothing.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listDeposits(hotelId: string, query?: types.ListDepositsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/deposits`, query }, options);
-  }
-
-  /**
-   * Get the emergency list as PDF.
-   *
-   * For working while the server is down: the guests in house, the next departures and the arrivals of the next three days, with
-   * their rooms, phone numbers and balances, and the state of each room. Set the property's `emergency_list_time` to have it mailed
-   * daily. With the numbers of many guests, it needs a recent sign-in.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getEmergencyList(hotelId: string, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${hotelId}/emergency-list.pdf` }, options);
-  }
-
-  /**
-   * List the enquiries.
-   *
-   * For staff: those that wait for an answer, the oldest first. Answer one with `POST /v1/properties/{hotel_id}/reservations`, its
-   * `enquiry_id` and `option_until`. A hotel keeps 200; beyond that, the network with the most loses its oldest.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listEnquiries(hotelId: string, query?: types.ListEnquiriesQuery, options?: CallOptions): Pages<types.EnquiryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/enquiries`, query }, options);
-  }
-
-  /**
-   * Send an enquiry.
-   *
-   * Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
-   * rooms, and the guest gets no mail until staff makes an offer. Only staff can read it afterwards. 409 `too-many-enquiries` while
-   * the hotel has 10 from the IP address, 20 from the partner, 5 of those with this mailbox, or 20 from the network and no
-   * address there has two more than this one.
-   *
-   * Scope: `reservations:write`.
-   */
-  createEnquiry(hotelId: string, body: types.EnquiryCreate, options?: CallOptions & KeyOption): Promise<types.Enquiry> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/enquiries`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Dismiss enquiries.
-   *
-   * For staff. Deletes them, and sends their guests no mail.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  dismissEnquiries(hotelId: string, body: types.EnquiryDismiss, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/enquiries/dismiss`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get an enquiry.
-   *
-   * For staff. 404 once it is answered, dismissed or expired.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getEnquiry(hotelId: string, enquiryId: string, options?: CallOptions): Promise<types.Enquiry> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/enquiries/${enquiryId}` }, options);
-  }
-
-  /**
-   * Export a property.
-   *
-   * One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
-   *
-   * Scope: `exports:read` or `hotel:manage`.
-   */
-  export(hotelId: string, options?: CallOptions): Promise<string> {
-    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/export/hotel.jsonl` }, options);
-  }
-
-  /**
-   * Export invoices.
-   *
-   * With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
-   * sign-in, and is in the security log.
-   *
-   * Scope: `exports:read` or `hotel:manage`.
-   */
-  exportInvoices(hotelId: string, query?: types.ExportInvoicesQuery, options?: CallOptions): Pages<types.InvoiceRecordPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/invoices`, query }, options);
-  }
-
-  /**
-   * Import the invoices of an export.
-   *
-   * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
-   * The body can have 16 MiB.
-   *
-   * Scope: `imports:write` or `hotel:manage`.
-   */
-  importInvoiceRecords(hotelId: string, body: types.InvoiceRecords, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/export/invoices`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Export records.
-   *
-   * The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
-   * order and in the form that an import takes over. A page can be short and still have a next one. The first page needs a recent
-   * sign-in, and is in the security log.
-   *
-   * Scope: `exports:read` or `hotel:manage`.
-   */
-  exportRecords(hotelId: string, query?: types.ExportRecordsQuery, options?: CallOptions): Pages<types.OriginalRecordPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/records`, query }, options);
-  }
-
-  /**
-   * Import the records of an export.
-   *
-   * For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
-   * keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
-   *
-   * A property that has postings refuses the records of the kind `books`. Without them, the past of each record is an opening entry.
-   * Records from a release with another archive version are refused: upgrade the older server first.
-   *
-   * Scope: `imports:write` or `hotel:manage`.
-   */
-  importRecords(hotelId: string, body: types.OriginalRecords, options?: CallOptions & KeyOption): Promise<types.OriginalRecordsResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/export/records`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Export reservations.
-   *
-   * All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
-   * is in the security log.
-   *
-   * Scope: `exports:read` or `hotel:manage`.
-   */
-  exportReservations(hotelId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/reservations`, query }, options);
-  }
-
-  /**
-   * List the extras.
-   *
-   * In the order in which guests see them.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  listExtras(hotelId: string, query?: types.ListExtrasQuery, options?: CallOptions): Pages<types.ExtraPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/extras`, query }, options);
-  }
-
-  /**
-   * Add an extra.
-   *
-   * Its name must be new. A property has at most 20.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  createExtra(hotelId: string, body: types.ExtraCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Extra> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/extras`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Remove an extra.
-   *
-   * Reservations that have it keep it.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  deleteExtra(hotelId: string, extraId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/extras/${extraId}` }, options);
-  }
-
-  /**
-   * Get an extra.
-   *
-   * The `ETag` is the version of the property.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getExtra(hotelId: string, extraId: string, options?: CallOptions): Promise<types.Extra> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/extras/${extraId}` }, options);
-  }
-
-  /**
-   * Change an extra.
-   *
-   * It keeps its id under another name. Reservations keep the price that they have booked.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  updateExtra(hotelId: string, extraId: string, body: types.ExtraUpdate, options?: CallOptions & MatchOption): Promise<types.Extra> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/extras/${extraId}`, body }, options);
-  }
-
-  /**
-   * List the portals' calendar feeds.
-   *
-   * For managers.
-   *
-   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-   */
-  listCalendarFeeds(hotelId: string, query?: types.ListCalendarFeedsQuery, options?: CallOptions): Pages<types.CalendarFeedPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/feeds`, query }, options);
-  }
-
-  /**
-   * Read a portal's calendar feed.
-   *
-   * It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
-   * return. A file that cannot be read changes nothing. Repeating the request returns the same feed.
-   *
-   * Scope: `feeds:write` or `hotel:manage`.
-   */
-  addCalendarFeed(hotelId: string, body: types.CalendarFeedCreate, options?: CallOptions & KeyOption): Promise<types.CalendarFeed> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/feeds`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Stop reading a calendar feed.
-   *
-   * Its closures end. The reservations that were made of them stay.
-   *
-   * Scope: `feeds:write` or `hotel:manage`.
-   */
-  deleteCalendarFeed(hotelId: string, feedId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/feeds/${feedId}` }, options);
-  }
-
-  /**
-   * Dismiss the tasks of a calendar feed.
-   *
-   * They leave `feed_tasks` of the night audit, except for `stale`, `reopening`, `arriving` and `possible_duplicate`, which end with
-   * their cause. No closure changes.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  dismissCalendarFeedTasks(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/dismiss`, takesKey: true }, options);
-  }
-
-  /**
-   * Fetch a calendar feed now.
-   *
-   * The result is in the list of feeds within some seconds.
-   *
-   * Scope: `feeds:write` or `hotel:manage`.
-   */
-  refreshCalendarFeed(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/refresh`, takesKey: true }, options);
-  }
-
-  /**
-   * Make a reservation of a closure.
-   *
-   * It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
-   * neighbouring bookings, so it may take only some of the closure's nights. 409 `room-taken` if a night has a stay already.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createClosureReservation(hotelId: string, feedId: string, body: types.ClosureReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/reservations`, body, takesKey: true }, options);
-  }
-
-  /**
-   * List the folio lines of a property.
-   *
-   * Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
-   * changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  listFolioLines(hotelId: string, query?: types.ListFolioLinesQuery, options?: CallOptions): Pages<types.FolioLinePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/folio-lines`, query }, options);
-  }
-
-  /**
-   * List or find guests.
-   *
-   * Without `q`, all guests by name. A page of a search can be short and still have a next page.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listGuests(hotelId: string, query?: types.ListGuestsQuery, options?: CallOptions): Pages<types.GuestItemPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests`, query }, options);
-  }
-
-  /**
-   * Add a guest.
-   *
-   * For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createGuest(hotelId: string, body: types.GuestRecordCreate, options?: CallOptions & KeyOption): Promise<types.GuestRecord> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a guest.
-   *
-   * The id of a record that was merged into another one returns that one, with its own `id`.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getGuest(hotelId: string, guestId: string, options?: CallOptions): Promise<types.GuestRecord> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}` }, options);
-  }
-
-  /**
-   * Change a guest.
-   *
-   * The guest's reservations keep their own contact details, to which their mails are sent.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  updateGuest(hotelId: string, guestId: string, body: types.GuestRecordUpdate, options?: CallOptions & MatchOption): Promise<types.GuestRecord> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/guests/${guestId}`, body }, options);
-  }
-
-  /**
-   * Merge a duplicate into a guest.
-   *
-   * The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
-   * The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
-   * has more than 200 reservations: merge the other way round.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  mergeGuests(hotelId: string, guestId: string, body: types.GuestMerge, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestRecord> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests/${guestId}/merge`, body, takesKey: true }, options);
-  }
-
-  /**
-   * List the notes about a guest.
-   *
-   * The oldest first.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listGuestNotes(hotelId: string, guestId: string, query?: types.ListGuestNotesQuery, options?: CallOptions): Pages<types.GuestNotePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes`, query }, options);
-  }
-
-  /**
-   * Add a note about a guest.
-   *
-   * Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createGuestNote(hotelId: string, guestId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestNote> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Remove a note about a guest.
-   *
-   * Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  deleteGuestNote(hotelId: string, guestId: string, noteId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes/${noteId}` }, options);
-  }
-
-  /**
-   * List the reservations of a guest.
-   *
-   * Those that the guest has made or has a room in, the latest check-out first.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listGuestReservations(hotelId: string, guestId: string, query?: types.ListGuestReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}/reservations`, query }, options);
-  }
-
-  /**
-   * List the in-house guests of a date.
-   *
-   * For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
-   * have not arrived. For another date, the stays that include its night.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listInHouse(hotelId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.HotelStayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/in-house`, query }, options);
-  }
-
-  /**
-   * Invite somebody to the staff of a property.
-   *
-   * By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
-   *
-   * Scope: `staff:write`.
-   */
-  inviteStaff(hotelId: string, body: types.InvitationCreate, options?: CallOptions & KeyOption): Promise<types.Invitation> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/invitations`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Take back an invitation.
-   *
-   * Without effect if there is none.
-   *
-   * Scope: `staff:write`.
-   */
-  revokeInvitation(hotelId: string, email: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/invitations/${email}` }, options);
-  }
-
-  /**
-   * List the invoices of a property.
-   *
-   * With their credit notes, the newest first; with `updated_since`, the latest change first.
-   *
-   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  listInvoices(hotelId: string, query?: types.ListInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/invoices`, query }, options);
-  }
-
-  /**
-   * List the entries of the journal.
-   *
-   * Those of the closed days of a period, by date. They never change. With `format`, the response is one file with all of them
-   * instead of a page. A DATEV batch has one fiscal year and 99,999 rows at most.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  listJournalEntries(hotelId: string, query: types.ListJournalEntriesQuery, options?: CallOptions): Pages<types.JournalEntryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/journal`, query }, options);
-  }
-
-  /**
-   * List the balances of a ledger.
-   *
-   * A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  listLedgerBalances(hotelId: string, ledger: string, query?: types.ListLedgerBalancesQuery, options?: CallOptions): Pages<types.LedgerBalancePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/ledgers/${ledger}`, query }, options);
-  }
-
-  /**
-   * Close the lost period.
-   *
-   * Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
-   * for good. Without a lost period it changes nothing.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  closeLostPeriod(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/lost-period/close`, takesKey: true }, options);
-  }
-
-  /**
-   * Get the night audit.
-   *
-   * A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
-   * arrived nor left, stays without a room, unpaid amounts, missing invoices and overbooked nights.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getNightAudit(hotelId: string, options?: CallOptions): Promise<types.NightAudit> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/night-audit` }, options);
-  }
-
-  /**
-   * List open options.
-   *
-   * The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
-   * release its rooms.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listOptions(hotelId: string, query?: types.ListOptionsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/options`, query }, options);
-  }
-
-  /**
-   * List overdue arrivals.
-   *
-   * For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
-   * staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listOverdueArrivals(hotelId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/overdue-arrivals`, query }, options);
-  }
-
-  /**
-   * List unpaid payment links.
-   *
-   * Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listPaymentRequests(hotelId: string, query?: types.ListPaymentRequestsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/payment-requests`, query }, options);
-  }
-
-  /**
-   * List the photos of a property.
-   *
-   * In their order, without those of other servers, which the property names itself.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  listPhotos(hotelId: string, query?: types.ListPropertyPhotosQuery, options?: CallOptions): Pages<types.PropertyPhotoPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/photos`, query }, options);
-  }
-
-  /**
-   * Add a photo to a property.
-   *
-   * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-   * most 60 photos, with those of its room types. A file is not added twice for the same place.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  createPhoto(hotelId: string, body: types.PropertyPhotoCreate, options?: CallOptions & KeyOption): Promise<types.PropertyPhoto> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/photos`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Remove a photo.
-   *
-   * Its files are deleted as well.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  deletePhoto(hotelId: string, photoId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/photos/${photoId}` }, options);
-  }
-
-  /**
-   * Get a photo.
-   *
-   * Its description and its size. The file is at `path`.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getPhoto(hotelId: string, photoId: string, options?: CallOptions): Promise<types.PropertyPhoto> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/photos/${photoId}` }, options);
-  }
-
-  /**
-   * Change a photo.
-   *
-   * Its description, its room type, or its place among the photos of the property.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  updatePhoto(hotelId: string, photoId: string, body: types.PropertyPhotoUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyPhoto> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/photos/${photoId}`, body }, options);
-  }
-
+/** Operations on promotion codes. */
+export class PromotionCodesResource extends Resource {
   /**
    * List the promotion codes.
    *
@@ -2387,19 +3001,19 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
-  listPromotionCodes(hotelId: string, query?: types.ListPromotionCodesQuery, options?: CallOptions): Pages<types.PromotionPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/promotion-codes`, query }, options);
+  list(hotelId: string, query?: types.ListPromotionCodesQuery, options?: CallOptions): Pages<types.PromotionPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/promotion-codes`, query }, options);
   }
 
   /**
    * Add a promotion code.
    *
-   * The code must be new, and is its id. A property has at most 100.
+   * The code must be new, and is its id. A hotel has at most 100.
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  createPromotionCode(hotelId: string, body: types.Promotion, options?: CallOptions & KeyOption & MatchOption): Promise<types.Promotion> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/promotion-codes`, body, takesKey: true }, options);
+  create(hotelId: string, body: types.Promotion, options?: CallOptions & KeyOption & MatchOption): Promise<types.Promotion> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/promotion-codes`, body, takesKey: true }, options);
   }
 
   /**
@@ -2409,19 +3023,19 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  deletePromotionCode(hotelId: string, promoCode: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}` }, options);
+  delete(hotelId: string, promoCode: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/promotion-codes/${promoCode}` }, options);
   }
 
   /**
    * Get a promotion code.
    *
-   * The `ETag` is the version of the property.
+   * The `ETag` is the version of the hotel.
    *
    * Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
-  getPromotionCode(hotelId: string, promoCode: string, options?: CallOptions): Promise<types.Promotion> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}` }, options);
+  get(hotelId: string, promoCode: string, options?: CallOptions): Promise<types.Promotion> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/promotion-codes/${promoCode}` }, options);
   }
 
   /**
@@ -2431,33 +3045,155 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  updatePromotionCode(hotelId: string, promoCode: string, body: types.PromotionUpdate, options?: CallOptions & MatchOption): Promise<types.Promotion> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}`, body }, options);
+  update(hotelId: string, promoCode: string, body: types.PromotionUpdate, options?: CallOptions & MatchOption): Promise<types.Promotion> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/promotion-codes/${promoCode}`, body }, options);
+  }
+}
+
+/** Operations on rate plans. */
+export class RatePlansResource extends Resource {
+  /**
+   * List the rate plans of a room type.
+   *
+   * Including those that are off sale.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, roomTypeId: string, query?: types.ListRatePlansQuery, options?: CallOptions): Pages<types.HotelRatePlanPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans`, query }, options);
   }
 
   /**
-   * List the guest register.
+   * Add a rate plan.
    *
-   * The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
-   * come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person. Numbers of
-   * documents, and the addresses of many people, need a recent sign-in and are in the security log.
+   * Its name must differ from those of the other rate plans of the room type that are on sale.
    *
-   * Scope: `desk:write` or `exports:read` or `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  listRegister(hotelId: string, query: types.ListRegisterQuery, options?: CallOptions): Pages<types.RegisterEntryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/register`, query }, options);
+  create(hotelId: string, roomTypeId: string, body: types.HotelRatePlanCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.HotelRatePlan> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans`, body, takesKey: true }, options);
   }
 
+  /**
+   * Take a rate plan off sale.
+   *
+   * Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
+  }
+
+  /**
+   * Get a rate plan.
+   *
+   * The `ETag` is the version of the hotel.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions): Promise<types.HotelRatePlan> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
+  }
+
+  /**
+   * Change a rate plan.
+   *
+   * It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  update(hotelId: string, roomTypeId: string, ratePlanId: string, body: types.HotelRatePlanUpdate, options?: CallOptions & MatchOption): Promise<types.HotelRatePlan> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}`, body }, options);
+  }
+}
+
+/** Operations on refunds. */
+export class RefundsResource extends Resource {
+  /**
+   * List the refund receipts of a payment.
+   *
+   * A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
+   * money of a refund later, another refund receipt reverses the first one.
+   *
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  listReceipts(paymentId: string, query?: types.ListRefundReceiptsQuery, options?: CallOptions): Pages<types.RefundReceiptPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/payments/${paymentId}/refund-receipts`, query }, options);
+  }
+
+  /**
+   * Get a refund receipt as PDF.
+   *
+   * The document that the guest got with the mail about the refund.
+   *
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  getReceipt(paymentId: string, number: string, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/payments/${paymentId}/refund-receipts/${number}/refund-receipt.pdf` }, options);
+  }
+
+  /**
+   * Refund a payment.
+   *
+   * For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
+   * `beyond_credit` or `line_numbers`, and is refused with 422 without them. A payment that the hotel has taken itself, or has imported,
+   * counts as paid out at once. Card payments are refunded automatically after cancellations and changes.
+   *
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+   */
+  create(paymentId: string, body: types.RefundCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Retry a refund that failed.
+   *
+   * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
+   * `retry_id` of the one that failed. Retrying that one again returns the same new refund. It is refused with 422 if it exceeds the
+   * payer's present credit: make a new refund of the credit then.
+   *
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+   */
+  retry(paymentId: string, refundId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/retry`, takesKey: true }, options);
+  }
+
+  /**
+   * Settle a refund that failed.
+   *
+   * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
+   * refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's present credit.
+   *
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+   */
+  settle(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on reports. */
+export class ReportsResource extends Resource {
   /**
    * Get occupancy and revenue by day.
    *
-   * At most 732 days, past or future, on one page. With `Accept: text/csv` it is a table whose amounts have decimals. Its headings
-   * are names such as `rooms_sold`, unless `Accept-Language` names a language.
+   * At most 732 days, past or future, on one page.
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getPerformanceReport(hotelId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/reports/performance`, query }, options);
+  getPerformance(hotelId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/performance`, query }, options);
+  }
+
+  /**
+   * Get occupancy and revenue by day as CSV.
+   *
+   * Its amounts have decimals. Its headings are names such as `rooms_sold`, unless `Accept-Language` names a language.
+   *
+   * Scope: `reports:read` or `books:read` or `hotel:manage`.
+   */
+  getPerformanceCsv(hotelId: string, query: types.GetPerformanceReportCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/performance.csv`, query }, options);
   }
 
   /**
@@ -2467,8 +3203,8 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
-  getReceivablesReport(hotelId: string, options?: CallOptions): Promise<types.ReceivablesReport> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/reports/receivables` }, options);
+  getReceivables(hotelId: string, options?: CallOptions): Promise<types.ReceivablesReport> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/receivables` }, options);
   }
 
   /**
@@ -2477,12 +3213,22 @@ export class PropertiesResource extends Resource {
    * Revenue by room type and source, taxes by rate, tourist tax, payments by method and guests by country, against last year. A night
    * counts on its date. Any other line of a folio counts on the business date of its posting. When a closed night changes, its
    * rooms, guests and room revenue are corrected, and its other revenue and taxes count on the day of the change.
-   * With `Accept: text/csv` it is the one table that `table` names.
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getSummaryReport(hotelId: string, query: types.GetSummaryReportQuery, options?: CallOptions): Promise<types.ReportSummary> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/reports/summary`, query }, options);
+  getSummary(hotelId: string, query: types.GetSummaryReportQuery, options?: CallOptions): Promise<types.ReportSummary> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/summary`, query }, options);
+  }
+
+  /**
+   * Get the sums of a period as CSV.
+   *
+   * One table of the summary report.
+   *
+   * Scope: `reports:read` or `books:read` or `hotel:manage`.
+   */
+  getSummaryCsv(hotelId: string, query: types.GetSummaryReportCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/summary.csv`, query }, options);
   }
 
   /**
@@ -2492,20 +3238,85 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getReportDocument(hotelId: string, query: types.GetReportDocumentQuery, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${hotelId}/reports/summary.pdf`, query }, options);
+  getDocument(hotelId: string, query: types.GetReportDocumentQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/hotels/${hotelId}/reports/summary.pdf`, query }, options);
+  }
+}
+
+/** Operations on reservation messages. */
+export class ReservationMessagesResource extends Resource {
+  /**
+   * Write to a guest.
+   *
+   * Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the reservation lists it
+   * with its status. A reservation has at most 40 messages. Within 24 hours, a person can write to 20 addresses, and to 100 after a
+   * recent sign-in. All callers of a hotel together can write to 100, plus two for each room. Beyond that the answer is 429.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  create(reservationId: string, body: types.ReservationMessageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationMessage> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/messages`, body, takesKey: true }, options);
   }
 
   /**
-   * List the reservations of a property.
+   * Get a message to a guest.
    *
-   * All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. With
-   * `Accept: text/csv` it is one file with all that match, and a row for each.
+   * For staff. Its `status` says whether the mail server has accepted it.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listReservations(hotelId: string, query?: types.ListPropertyReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/reservations`, query }, options);
+  get(reservationId: string, messageId: string, options?: CallOptions): Promise<types.ReservationMessage> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/messages/${messageId}` }, options);
+  }
+}
+
+/** Operations on reservation notes. */
+export class ReservationNotesResource extends Resource {
+  /**
+   * List the notes of a reservation.
+   *
+   * For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(reservationId: string, query?: types.ListReservationNotesQuery, options?: CallOptions): Pages<types.ReservationNotePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/notes`, query }, options);
+  }
+
+  /**
+   * Add a note to a reservation.
+   *
+   * For colleagues: guests do not see it. A reservation has at most 100 notes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  create(reservationId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationNote> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/notes`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a note of a reservation.
+   *
+   * For staff.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  get(reservationId: string, noteId: string, options?: CallOptions): Promise<types.ReservationNote> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/notes/${noteId}` }, options);
+  }
+}
+
+/** Operations on reservations. */
+export class ReservationsResource extends Resource {
+  /**
+   * List the reservations of a hotel.
+   *
+   * All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listForHotel(hotelId: string, query?: types.ListHotelReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/reservations`, query }, options);
   }
 
   /**
@@ -2521,7 +3332,18 @@ export class PropertiesResource extends Resource {
    * Scope: `desk:write` or `hotel:manage`.
    */
   bookForGuest(hotelId: string, body: types.DeskReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/reservations`, body, takesKey: true }, options);
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/reservations`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the reservations of a hotel as CSV.
+   *
+   * One file with all items of `listHotelReservations`, and a row for each.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getCsvForHotel(hotelId: string, query?: types.GetHotelReservationsCsvQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/reservations.csv`, query }, options);
   }
 
   /**
@@ -2538,468 +3360,10 @@ export class PropertiesResource extends Resource {
    *
    * Scope: `imports:write` or `hotel:manage`.
    */
-  importReservations(hotelId: string, body: types.ReservationImport, query?: types.ImportReservationsQuery, options?: CallOptions & KeyOption): Promise<types.ReservationImportResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/reservations/import`, body, query, takesKey: true }, options);
+  importAll(hotelId: string, body: types.ReservationImport, query?: types.ImportReservationsQuery, options?: CallOptions & KeyOption): Promise<types.ReservationImportResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/reservations/import`, body, query, takesKey: true }, options);
   }
 
-  /**
-   * List the room types.
-   *
-   * Including those that are off sale.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  listRoomTypes(hotelId: string, query?: types.ListRoomTypesQuery, options?: CallOptions): Pages<types.PropertyRoomTypePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types`, query }, options);
-  }
-
-  /**
-   * Add a room type.
-   *
-   * With its rate plans. The `ETag` is the version of the property.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  createRoomType(hotelId: string, body: types.PropertyRoomTypeCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.PropertyRoomType> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/room-types`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a room type.
-   *
-   * With its rate plans. The `ETag` is the version of the property.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getRoomType(hotelId: string, roomTypeId: string, options?: CallOptions): Promise<types.PropertyRoomType> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}` }, options);
-  }
-
-  /**
-   * Change a room type.
-   *
-   * A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  updateRoomType(hotelId: string, roomTypeId: string, body: types.PropertyRoomTypeUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyRoomType> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}`, body }, options);
-  }
-
-  /**
-   * Get the calendar of a room type.
-   *
-   * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
-   *
-   * Scope: `rates:read` or `rates:write` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getCalendar(hotelId: string, roomTypeId: string, query: types.GetCalendarQuery, options?: CallOptions): Pages<types.CalendarNightPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/calendar`, query }, options);
-  }
-
-  /**
-   * Set rates, inventory or restrictions for a range of nights.
-   *
-   * Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
-   *
-   * Scope: `rates:write` or `hotel:manage`.
-   */
-  setCalendar(hotelId: string, roomTypeId: string, body: types.CalendarUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/calendar`, body }, options);
-  }
-
-  /**
-   * List the rate plans of a room type.
-   *
-   * Including those that are off sale.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  listRatePlans(hotelId: string, roomTypeId: string, query?: types.ListRatePlansQuery, options?: CallOptions): Pages<types.PropertyRatePlanPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans`, query }, options);
-  }
-
-  /**
-   * Add a rate plan.
-   *
-   * Its name must differ from those of the other rate plans of the room type that are on sale.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  createRatePlan(hotelId: string, roomTypeId: string, body: types.PropertyRatePlanCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.PropertyRatePlan> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Take a rate plan off sale.
-   *
-   * Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  deleteRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
-  }
-
-  /**
-   * Get a rate plan.
-   *
-   * The `ETag` is the version of the property.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions): Promise<types.PropertyRatePlan> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
-  }
-
-  /**
-   * Change a rate plan.
-   *
-   * It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  updateRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, body: types.PropertyRatePlanUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyRatePlan> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}`, body }, options);
-  }
-
-  /**
-   * List the rooms.
-   *
-   * By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-   * staff can read it.
-   *
-   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-   */
-  listRooms(hotelId: string, query?: types.ListRoomsQuery, options?: CallOptions): Pages<types.RoomPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/rooms`, query }, options);
-  }
-
-  /**
-   * Add a room.
-   *
-   * Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  createRoom(hotelId: string, body: types.RoomCreate, options?: CallOptions & KeyOption): Promise<types.Room> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Remove a room.
-   *
-   * Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  deleteRoom(hotelId: string, roomId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/rooms/${roomId}` }, options);
-  }
-
-  /**
-   * Get a room.
-   *
-   * Returns a numbered room with its condition and its periods out of order.
-   *
-   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
-   */
-  getRoom(hotelId: string, roomId: string, options?: CallOptions): Promise<types.Room> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}` }, options);
-  }
-
-  /**
-   * Change a room.
-   *
-   * Its type can change under the same conditions under which it can be removed.
-   *
-   * Scope: `hotel:write` or `hotel:manage`.
-   */
-  updateRoom(hotelId: string, roomId: string, body: types.RoomUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/rooms/${roomId}`, body }, options);
-  }
-
-  /**
-   * Get the address of a room's calendar feed.
-   *
-   * It has the nights on which the room is taken. Keep it secret: it needs no access token.
-   *
-   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
-   */
-  getRoomCalendarLink(hotelId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar-link` }, options);
-  }
-
-  /**
-   * Replace the address of a room's calendar feed.
-   *
-   * The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
-   *
-   * Scope: `feeds:write` or `hotel:manage`.
-   */
-  replaceRoomCalendarLink(hotelId: string, roomId: string, options?: CallOptions & KeyOption): Promise<types.RoomCalendarLink> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar-link`, takesKey: true }, options);
-  }
-
-  /**
-   * Get a room's calendar feed.
-   *
-   * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
-   * its type is closed or sold out. It has no data about guests.
-   */
-  getRoomCalendar(hotelId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
-    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar.ics`, query }, options);
-  }
-
-  /**
-   * Set the condition of a room.
-   *
-   * For housekeepers, receptionists and managers.
-   *
-   * Scope: `rooms:write` or `hotel:manage`.
-   */
-  setRoomCondition(hotelId: string, roomId: string, body: types.RoomConditionUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/rooms/${roomId}/condition`, body }, options);
-  }
-
-  /**
-   * Take a room out of order.
-   *
-   * Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
-   * and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a stay,
-   * while its type has a free room: move them first. The response is the room, whose `outages` have the period; its first night identifies it.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createRoomOutage(hotelId: string, roomId: string, body: types.RoomOutageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Room> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms/${roomId}/outages`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Return a room to service.
-   *
-   * Nights that are over stay out of order. Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  endRoomOutage(hotelId: string, roomId: string, firstNight: string, options?: CallOptions & MatchOption): Promise<types.Room> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/properties/${hotelId}/rooms/${roomId}/outages/${firstNight}` }, options);
-  }
-
-  /**
-   * List the sales without a booking.
-   *
-   * The latest first, including those that were reversed.
-   *
-   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-   */
-  listSales(hotelId: string, query?: types.ListSalesQuery, options?: CallOptions): Pages<types.SalePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/sales`, query }, options);
-  }
-
-  /**
-   * Record a sale without a booking.
-   *
-   * It is charged and paid in one step, and counts on the present business day. Cash is rounded to the property's `cash_step_amount`, and
-   * goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createSale(hotelId: string, body: types.SaleCreate, options?: CallOptions & KeyOption): Promise<types.Sale> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/sales`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get a sale without a booking.
-   *
-   * With its lines and taxes, from which a till can print a receipt.
-   *
-   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
-   */
-  getSale(hotelId: string, saleNumber: number, options?: CallOptions): Promise<types.Sale> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/sales/${saleNumber}` }, options);
-  }
-
-  /**
-   * Reverse a sale without a booking.
-   *
-   * Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
-   * nothing.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  reverseSale(hotelId: string, saleNumber: number, body: types.SaleReverse, options?: CallOptions & KeyOption): Promise<types.Sale> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/sales/${saleNumber}/reverse`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get the security log of a property.
-   *
-   * The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
-   * has the names of the actors.
-   *
-   * Scope: `staff:read` or `staff:write`.
-   */
-  listSecurityEntries(hotelId: string, query?: types.ListPropertySecurityEntriesQuery, options?: CallOptions): Pages<types.SecurityEntryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/security-log`, query }, options);
-  }
-
-  /**
-   * Get the staff of a property.
-   *
-   * For managers of the property and administrators.
-   *
-   * Scope: `staff:read` or `staff:write`.
-   */
-  getStaff(hotelId: string, options?: CallOptions): Promise<types.Staff> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/staff` }, options);
-  }
-
-  /**
-   * Remove a member of staff.
-   *
-   * The user is signed out. Nobody can remove themselves: 409 `own-role`.
-   *
-   * Scope: `staff:write`.
-   */
-  removeStaffMember(hotelId: string, userId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/staff/${userId}` }, options);
-  }
-
-  /**
-   * Change the role of a member of staff.
-   *
-   * The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
-   *
-   * Scope: `staff:write`.
-   */
-  updateStaffMember(hotelId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PATCH", path: path`/v1/properties/${hotelId}/staff/${userId}`, body }, options);
-  }
-
-  /**
-   * Set the name of a colleague.
-   *
-   * All postings of this user at the property show it. It begins as the name of the account, does not follow changes of the account,
-   * and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
-   * A name that a colleague has gets a number, as in `Ada King(2)`.
-   *
-   * Scope: `staff:write`.
-   */
-  setStaffName(hotelId: string, userId: string, body: types.StaffNameCreate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/staff/${userId}/name`, body }, options);
-  }
-
-  /**
-   * List stays by status and room.
-   *
-   * One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
-   * `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
-   *
-   * Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listStays(hotelId: string, query?: types.ListStaysQuery, options?: CallOptions): Pages<types.HotelStayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/stays`, query }, options);
-  }
-
-  /**
-   * Remove a hotel's Stripe account.
-   *
-   * New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
-   *
-   * Scope: `bank_details:write`.
-   */
-  removeStripeAccount(hotelId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/stripe-account` }, options);
-  }
-
-  /**
-   * Get a hotel's Stripe account.
-   *
-   * With the address of its webhook and the state of its reconciliation. Secrets are never returned.
-   *
-   * Scope: `bank_details:write`.
-   */
-  getStripeAccount(hotelId: string, options?: CallOptions): Promise<types.StripeAccounts> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/stripe-account` }, options);
-  }
-
-  /**
-   * Set a hotel's Stripe account.
-   *
-   * New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
-   * the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
-   * the response, and send its `webhook_secret` alone.
-   *
-   * Scope: `bank_details:write`.
-   */
-  setStripeAccount(hotelId: string, body: types.StripeAccountUpdate, options?: CallOptions): Promise<types.StripeAccounts> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/stripe-account`, body }, options);
-  }
-
-  /**
-   * Review a surge of reservations.
-   *
-   * Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
-   * `reinstateReservation` takes it back. Reservations that are not in that list, for example because they were paid since, stay as they are.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  reviewSurge(hotelId: string, body: types.SurgeReview, options?: CallOptions & KeyOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/surge/review`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get the tape chart.
-   *
-   * The confirmed stays of at most 62 nights, in their rooms, and those of open options.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getTapeChart(hotelId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/tape-chart`, query }, options);
-  }
-
-  /**
-   * Get the progress of a change of taxes.
-   *
-   * After a property's taxes have changed, its reservations get the new rates in batches. Each one that changes has its usual events.
-   *
-   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
-   */
-  getTaxChange(hotelId: string, options?: CallOptions): Promise<types.TaxChange> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/tax-change` }, options);
-  }
-
-  /**
-   * Get the trial balance.
-   *
-   * Revenue and expenses are those of the fiscal year, and earlier ones are in `retained_earnings`. The balances of `deposits`
-   * are the prepayments by their rate of VAT.
-   *
-   * Scope: `books:read` or `hotel:manage`.
-   */
-  getTrialBalance(hotelId: string, query?: types.GetTrialBalanceQuery, options?: CallOptions): Promise<types.TrialBalance> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/trial-balance`, query }, options);
-  }
-
-  /**
-   * List reservations without an invoice.
-   *
-   * Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
-   * before the property was moved to this server, those of erased guests, and those whose invoice would have lacked the
-   * property's `vat_id` or a required address. The oldest come first. Call `createInvoice` for each
-   * payer; after an erasure, without a `buyer`. The list is empty while invoices are turned off.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  listUninvoicedReservations(hotelId: string, query?: types.ListUninvoicedReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/uninvoiced-reservations`, query }, options);
-  }
-}
-
-/** Operations on `reservations`. */
-export class ReservationsResource extends Resource {
   /**
    * List reservations.
    *
@@ -3060,18 +3424,6 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Get the bill as PDF.
-   *
-   * One payer's charges with gross prices, the payments and the balance so far, in the guest's language. It is marked as no tax
-   * document, takes no invoice number, and is also available while invoices are turned off. A hold has none.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getBill(reservationId: string, query?: types.GetBillQuery, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/reservations/${reservationId}/bill.pdf`, query }, options);
-  }
-
-  /**
    * Get the stay as a calendar file.
    *
    * iCalendar (RFC 5545), for the guest's calendar.
@@ -3087,7 +3439,7 @@ export class ReservationsResource extends Resource {
    *
    * A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
    * `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
-   * everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
+   * everything is refunded unless it sets a `fee`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
    * `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
    * people need a recent sign-in if money is refunded.
    *
@@ -3127,97 +3479,6 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Charge the saved card.
-   *
-   * After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
-   * reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
-   *
-   * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
-   * property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
-   * in the security log.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  chargeSavedCard(reservationId: string, body?: types.SavedCardCharge, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Undo a check-in.
-   *
-   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoCheckIn(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-in` }, options);
-  }
-
-  /**
-   * Check a guest in.
-   *
-   * Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
-   * `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  checkIn(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-in`, takesKey: true }, options);
-  }
-
-  /**
-   * Undo a check-out.
-   *
-   * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again, or expected if there was no check-in. Nights that an early departure released are taken
-   * again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoCheckOut(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-out` }, options);
-  }
-
-  /**
-   * Check a guest out.
-   *
-   * Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
-   * with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
-   * at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-   * out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
-   * the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  checkOut(reservationId: string, body?: types.ReservationCheckOut, query?: types.CheckOutQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-out`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Remove the company of a reservation.
-   *
-   * The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
-   * invoice for the reservation: cancel that first, or set `pays` to `nothing`.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  removeCompany(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/company` }, options);
-  }
-
-  /**
-   * Set the company of a reservation.
-   *
-   * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
-   * as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
-   * replace a company that has a valid invoice for the reservation.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  setCompany(reservationId: string, body: types.ReservationCompanyCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/company`, body }, options);
-  }
-
-  /**
    * Confirm a reservation without a payment.
    *
    * For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
@@ -3246,123 +3507,26 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Correct an amount of a portal or a former system.
+   * Extend the time to pay a deposit.
    *
-   * Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
-   * or a `collected` amount closes the task `portal_amount`, and stands until the portal states another. No card is charged or
-   * refunded. A reservation without such an amount gets 409. For the money of a former system, people need a recent sign-in.
-   * Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  correctExternalAmount(reservationId: string, body: types.ExternalAmountCorrect, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/correct-external-amount`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Explain a refund.
-   *
-   * A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
-   * makes it a discount, or confirms that it is due again. Repeating it changes nothing.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  explainRefund(reservationId: string, body: types.RefundExplain, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/explain-refund`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Extend an option or the time to pay a deposit.
-   *
-   * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-   * 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
-   * date, which sends no mail.
+   * Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
-  extendDeadline(reservationId: string, body: types.ReservationExtendDeadline, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-deadline`, body, takesKey: true }, options);
+  extendDeposit(reservationId: string, body: types.DepositExtend, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-deposit`, body, takesKey: true }, options);
   }
 
   /**
-   * Get the folio of a reservation.
+   * Extend an option.
    *
-   * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-   * guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
+   * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
+   * 409 `wrong-status` once it is accepted, released or expired.
    *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  getFolio(reservationId: string, query?: types.GetFolioQuery, options?: CallOptions): Promise<types.Folio> {
-    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/folio`, query }, options);
-  }
-
-  /**
-   * Post a line to a folio.
-   *
-   * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
-   * `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
-   * `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs `refunds:write`. A `reference` that you have used with other
-   * content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
-   *
-   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-   */
-  createFolioLine(reservationId: string, body: types.FolioLineCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Reverse a line of a folio.
-   *
-   * Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
-   * `not-reversible`. Without `desk:write`, only your own lines can be reversed, and a write-off needs `refunds:write`.
-   * Repeating it changes nothing. `If-Match` and `ETag` have the version
-   * of the reservation.
-   *
-   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
-   */
-  reverseFolioLine(reservationId: string, lineNumber: number, body?: types.FolioLineReverse, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Split a charge.
-   *
-   * An incidental or a fee is reversed, and two lines with `split_from` share its amount, its taxes and its discounts. A night or
-   * an extra stays whole and needs another `payer`: two lines of the kind `share` pass `amount` to that payer, up to what its
-   * discounts have left. They follow the charge and lapse with it, and reversing either takes both back. Other lines,
-   * and those on a valid invoice, get 409 `not-splittable`. Nothing is refunded, as with `moveFolioLines`. `If-Match` and `ETag` have
-   * the version of the reservation.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  splitFolioLine(reservationId: string, lineNumber: number, body: types.FolioLineSplit, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/split`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Move charges to another payer.
-   *
-   * Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. Discounts go with
-   * their charges. A payer who has paid
-   * for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
-   * is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  moveFolioLines(reservationId: string, body: types.FolioLinesMove, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/move-lines`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Set the payers of new charges.
-   *
-   * For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
-   * `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  setFolioRouting(reservationId: string, body: types.FolioRoutingCreate, options?: CallOptions & MatchOption): Promise<types.Folio> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/folio/routing`, body }, options);
+  extendOption(reservationId: string, body: types.OptionExtend, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-option`, body, takesKey: true }, options);
   }
 
   /**
@@ -3374,30 +3538,6 @@ export class ReservationsResource extends Resource {
    */
   listHistory(reservationId: string, query?: types.ListReservationHistoryQuery, options?: CallOptions): Pages<types.HistoryEntryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/history`, query }, options);
-  }
-
-  /**
-   * List the invoices of a reservation.
-   *
-   * With their credit notes, in the order of their issue.
-   *
-   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
-   */
-  listInvoices(reservationId: string, query?: types.ListReservationInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/invoices`, query }, options);
-  }
-
-  /**
-   * Issue an invoice.
-   *
-   * It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
-   * card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
-   * credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  createInvoice(reservationId: string, body: types.InvoiceCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Invoice> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/invoices`, body, takesKey: true }, options);
   }
 
   /**
@@ -3425,103 +3565,31 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Write to a guest.
-   *
-   * Sends an email with a text, an invoice or both. Replies go to the property's address. The history of the reservation lists it
-   * with its status. A reservation has at most 40 messages. Within 24 hours, a person can write to 20 addresses, and to 100 after a
-   * recent sign-in. All callers of a property together can write to 100, plus two for each room. Beyond that the answer is 429.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createMessage(reservationId: string, body: types.ReservationMessageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationMessage> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/messages`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Undo a no-show.
-   *
-   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
-   * taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoNoShow(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/no-show` }, options);
-  }
-
-  /**
-   * Mark a reservation as a no-show.
-   *
-   * For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
-   * releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  noShow(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/no-show`, takesKey: true }, options);
-  }
-
-  /**
-   * Add a note to a reservation.
-   *
-   * For colleagues: guests do not see it. A reservation has at most 100 notes.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  createNote(reservationId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationNote> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/notes`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Mail the guest a payment link.
-   *
-   * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
-   * payment is open.
-   *
-   * Scope: `billing:write` or `hotel:manage`.
-   */
-  sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Remove the portal of a reservation.
-   *
-   * Makes a reservation whose portal was entered by mistake one of the front desk again. The guest then owes the amount that the portal
-   * was to collect. If it has such an amount or a commission, this needs `refunds:write`. Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  removePortal(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/portal` }, options);
-  }
-
-  /**
-   * Set the portal of a reservation.
-   *
-   * Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
-   * and prices stay, and a deposit is no longer asked for. The amounts stand until the portal states its own. 422 if another
-   * reservation has the number, or once the portal has sent the booking. Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  setPortal(reservationId: string, body: types.ReservationPortalCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/portal`, body }, options);
-  }
-
-  /**
    * Reinstate a cancelled reservation.
    *
    * It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
    * apply. Its fee is reversed, its charges and discounts return, credit notes stay, and the guest is mailed. Money that has gone back
    * is due again, and is never collected automatically. If the guest or a partner has cancelled, the saved card is not charged for
    * the rest either: they get a payment link. A hold, and a booking that its portal has cancelled, get 409 `not-reinstatable`.
-   * Repeating it changes nothing.
+   * The `reason` is kept as a note for staff. Repeating it changes nothing.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
-  reinstate(reservationId: string, body?: types.ReservationReinstate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+  reinstate(reservationId: string, body?: types.CorrectionReason, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/reinstate`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on reviews. */
+export class ReviewsResource extends Resource {
+  /**
+   * List the reviews of a hotel.
+   *
+   * Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then it is the rating
+   * with which the hotel was imported.
+   */
+  list(hotelId: string, query?: types.ListReviewsQuery, options?: CallOptions): Pages<types.ReviewPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/reviews`, query }, options);
   }
 
   /**
@@ -3531,7 +3599,7 @@ export class ReservationsResource extends Resource {
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  getReviewOfStay(reservationId: string, options?: CallOptions): Promise<types.Review> {
+  getForReservation(reservationId: string, options?: CallOptions): Promise<types.Review> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/review` }, options);
   }
 
@@ -3543,193 +3611,10 @@ export class ReservationsResource extends Resource {
    *
    * Scope: `reservations:write`.
    */
-  reviewStay(reservationId: string, body: types.ReviewCreate, options?: CallOptions & MatchOption): Promise<void> {
+  setForReservation(reservationId: string, body: types.ReviewCreate, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "PUT", path: path`/v1/reservations/${reservationId}/review`, body }, options);
   }
 
-  /**
-   * Send a guest the keys.
-   *
-   * Mails the property's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
-   * arrival, once the stay is paid or guaranteed. Until then the night audit has the task `keys_withheld` on the day of arrival. 422 if
-   * the property has no such text, or the guest has no address.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  sendKeys(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/reservations/${reservationId}/send-keys`, takesKey: true }, options);
-  }
-
-  /**
-   * Add rooms.
-   *
-   * For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
-   * of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
-   * rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
-   * unless `If-Match` has the present version.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  addStays(reservationId: string, body: types.ReservationStaysCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Cancel one room.
-   *
-   * The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
-   * the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
-   * reservation. Repeating it changes nothing.
-   *
-   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-   */
-  cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, query?: types.CancelStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Undo the check-in of one room.
-   *
-   * Like `undoCheckIn`: the room is expected again.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoStayCheckIn(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in` }, options);
-  }
-
-  /**
-   * Check one room in.
-   *
-   * Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  checkInStay(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in`, takesKey: true }, options);
-  }
-
-  /**
-   * Undo the check-out of one room.
-   *
-   * Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
-   * such as a discount.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoStayCheckOut(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out` }, options);
-  }
-
-  /**
-   * Check one room out.
-   *
-   * Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
-   * its own cancellation policy.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  checkOutStay(reservationId: string, stayId: string, body?: types.ReservationCheckOut, query?: types.CheckOutStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out`, body, query, takesKey: true }, options);
-  }
-
-  /**
-   * Undo the no-show of one room.
-   *
-   * Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
-   * a discount.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  undoStayNoShow(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show` }, options);
-  }
-
-  /**
-   * Mark one room as a no-show.
-   *
-   * Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  noShowStay(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show`, takesKey: true }, options);
-  }
-
-  /**
-   * Get the registration form of a stay.
-   *
-   * 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
-   * reservation. Without a recent sign-in, a person gets masked numbers of documents.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getRegistration(reservationId: string, stayId: string, options?: CallOptions): Promise<types.RegistrationForm> {
-    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration` }, options);
-  }
-
-  /**
-   * Fill in the registration form of a stay.
-   *
-   * Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
-   * room is checked in, and staff also later.
-   *
-   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-   */
-  setRegistration(reservationId: string, stayId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration`, body }, options);
-  }
-
-  /**
-   * Unlock the room of a stay.
-   *
-   * Before check-in. The stay gets its room automatically again, and an upgrade ends.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  unlockRoom(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room` }, options);
-  }
-
-  /**
-   * Put a stay into a room.
-   *
-   * The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
-   * `sold-out` if the room type of an upgrade has no room left.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  assignRoom(reservationId: string, stayId: string, body: types.RoomAssignment, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room`, body }, options);
-  }
-
-  /**
-   * Waive unpaid fees.
-   *
-   * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  waiveFees(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees`, takesKey: true }, options);
-  }
-
-  /**
-   * Write off a balance.
-   *
-   * Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
-   * comes after all reverses it first, and `reverseFolioLine` takes it back. A company's debts are written off on its account.
-   * People need a recent sign-in. `If-Match` and `ETag` have the version of the reservation.
-   *
-   * Scope: `refunds:write` or `hotel:manage`.
-   */
-  createWriteOff(reservationId: string, body: types.WriteOffCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/write-offs`, body, takesKey: true }, options);
-  }
-}
-
-/** Operations on `reviews`. */
-export class ReviewsResource extends Resource {
   /**
    * List the reviews that wait for a decision.
    *
@@ -3786,8 +3671,265 @@ export class ReviewsResource extends Resource {
   }
 }
 
-/** Operations on `security-log`. */
+/** Operations on room types. */
+export class RoomTypesResource extends Resource {
+  /**
+   * List the room types.
+   *
+   * Including those that are off sale.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListRoomTypesQuery, options?: CallOptions): Pages<types.HotelRoomTypePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/room-types`, query }, options);
+  }
+
+  /**
+   * Add a room type.
+   *
+   * With its rate plans. The `ETag` is the version of the hotel.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.HotelRoomTypeCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.HotelRoomType> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/room-types`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a room type.
+   *
+   * With its rate plans. The `ETag` is the version of the hotel.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, roomTypeId: string, options?: CallOptions): Promise<types.HotelRoomType> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}` }, options);
+  }
+
+  /**
+   * Change a room type.
+   *
+   * A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  update(hotelId: string, roomTypeId: string, body: types.HotelRoomTypeUpdate, options?: CallOptions & MatchOption): Promise<types.HotelRoomType> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}`, body }, options);
+  }
+}
+
+/** Operations on rooms. */
+export class RoomsResource extends Resource {
+  /**
+   * List the rooms.
+   *
+   * By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
+   * staff can read it.
+   *
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListRoomsQuery, options?: CallOptions): Pages<types.RoomPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/rooms`, query }, options);
+  }
+
+  /**
+   * Add a room.
+   *
+   * Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.RoomCreate, options?: CallOptions & KeyOption): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a room.
+   *
+   * Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  delete(hotelId: string, roomId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/rooms/${roomId}` }, options);
+  }
+
+  /**
+   * Get a room.
+   *
+   * Returns a numbered room with its condition and its periods out of order.
+   *
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  get(hotelId: string, roomId: string, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/rooms/${roomId}` }, options);
+  }
+
+  /**
+   * Change a room.
+   *
+   * Its type can change under the same conditions under which it can be removed.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  update(hotelId: string, roomId: string, body: types.RoomUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/rooms/${roomId}`, body }, options);
+  }
+
+  /**
+   * Get the address of a room's calendar feed.
+   *
+   * It has the nights on which the room is taken. Keep it secret: it needs no access token.
+   *
+   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+   */
+  getCalendarLink(hotelId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/calendar-link` }, options);
+  }
+
+  /**
+   * Replace the address of a room's calendar feed.
+   *
+   * The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
+   *
+   * Scope: `feeds:write` or `hotel:manage`.
+   */
+  replaceCalendarLink(hotelId: string, roomId: string, options?: CallOptions & KeyOption): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/calendar-link`, takesKey: true }, options);
+  }
+
+  /**
+   * Get a room's calendar feed.
+   *
+   * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
+   * its type is closed or sold out. It has no data about guests.
+   */
+  getCalendar(hotelId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/calendar.ics`, query }, options);
+  }
+
+  /**
+   * Set the condition of a room.
+   *
+   * For housekeepers, receptionists and managers.
+   *
+   * Scope: `rooms:write` or `hotel:manage`.
+   */
+  setCondition(hotelId: string, roomId: string, body: types.RoomConditionUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/condition`, body }, options);
+  }
+
+  /**
+   * Take a room out of order.
+   *
+   * Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
+   * and its stay waits for a room. 409 `room-taken` if guests are in it or staff has chosen it for a stay,
+   * while its type has a free room: move them first. The response is the room, whose `outages` have the period; its first night identifies it.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createOutage(hotelId: string, roomId: string, body: types.RoomOutageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/outages`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Return a room to service.
+   *
+   * Nights that are over stay out of order. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  endOutage(hotelId: string, roomId: string, firstNight: string, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/hotels/${hotelId}/rooms/${roomId}/outages/${firstNight}` }, options);
+  }
+}
+
+/** Operations on sales. */
+export class SalesResource extends Resource {
+  /**
+   * List the sales without a booking.
+   *
+   * The latest first, including those that were reversed.
+   *
+   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListSalesQuery, options?: CallOptions): Pages<types.SalePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/sales`, query }, options);
+  }
+
+  /**
+   * Record a sale without a booking.
+   *
+   * It is charged and paid in one step, and counts on the present business day. Cash is rounded to the hotel's `cash_step_amount`, and
+   * goes into the cash book. Send an `Idempotency-Key`, so that a retry makes no second sale.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  create(hotelId: string, body: types.SaleCreate, options?: CallOptions & KeyOption): Promise<types.Sale> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/sales`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a sale without a booking.
+   *
+   * With its lines and taxes, from which a till can print a receipt.
+   *
+   * Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+   */
+  get(hotelId: string, saleNumber: number, options?: CallOptions): Promise<types.Sale> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/sales/${saleNumber}` }, options);
+  }
+
+  /**
+   * Reverse a sale without a booking.
+   *
+   * Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
+   * nothing.
+   *
+   * Scope: `refunds:write` or `hotel:manage`.
+   */
+  reverse(hotelId: string, saleNumber: number, body: types.SaleReverse, options?: CallOptions & KeyOption): Promise<types.Sale> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/sales/${saleNumber}/reverse`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on search. */
+export class SearchResource extends Resource {
+  /**
+   * List hotels of a place.
+   *
+   * With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
+   * mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
+   * night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
+   */
+  listHotels(query?: types.SearchHotelsQuery, options?: CallOptions): Pages<types.HotelList> {
+    return this.transport.pages({ method: "GET", path: path`/v1/search/hotels`, query }, options);
+  }
+
+  /**
+   * Get a hotel.
+   *
+   * Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+   */
+  getHotelProfile(hotelId: string, options?: CallOptions): Promise<types.HotelProfile> {
+    return this.transport.json({ method: "GET", path: path`/v1/search/hotels/${hotelId}` }, options);
+  }
+}
+
+/** Operations on security log. */
 export class SecurityLogResource extends Resource {
+  /**
+   * Get the security log of a hotel.
+   *
+   * The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
+   * has the names of the actors.
+   *
+   * Scope: `staff:read` or `staff:write`.
+   */
+  listForHotel(hotelId: string, query?: types.ListHotelSecurityEntriesQuery, options?: CallOptions): Pages<types.SecurityEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/security-log`, query }, options);
+  }
+
   /**
    * Get the security log.
    *
@@ -3801,7 +3943,7 @@ export class SecurityLogResource extends Resource {
   }
 }
 
-/** Operations on `sessions`. */
+/** Operations on sessions. */
 export class SessionsResource extends Resource {
   /**
    * Sign out everywhere.
@@ -3837,7 +3979,336 @@ export class SessionsResource extends Resource {
   }
 }
 
-/** Operations on `templates`. */
+/** Operations on signing keys. */
+export class SigningKeysResource extends Resource {
+  /**
+   * List signing keys.
+   *
+   * All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListSigningKeysQuery, options?: CallOptions): Pages<types.SigningKeyPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/keys`, query }, options);
+  }
+
+  /**
+   * Rotate signing keys.
+   *
+   * Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
+   * before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
+   * Keys also rotate by themselves, every 30 days.
+   *
+   * Scope: `cluster:manage`.
+   */
+  rotate(options?: CallOptions & KeyOption): Promise<types.SigningKeyPage> {
+    return this.transport.json({ method: "POST", path: path`/v1/keys`, takesKey: true }, options);
+  }
+
+  /**
+   * Withdraw a signing key.
+   *
+   * For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
+   * again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
+   *
+   * Scope: `cluster:manage`.
+   */
+  withdraw(keyId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/keys/${keyId}` }, options);
+  }
+}
+
+/** Operations on staff. */
+export class StaffResource extends Resource {
+  /**
+   * Invite somebody to the staff of a hotel.
+   *
+   * By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
+   *
+   * Scope: `staff:write`.
+   */
+  invite(hotelId: string, body: types.InvitationCreate, options?: CallOptions & KeyOption): Promise<types.Invitation> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/invitations`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Take back an invitation.
+   *
+   * Without effect if there is none.
+   *
+   * Scope: `staff:write`.
+   */
+  revokeInvitation(hotelId: string, email: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/invitations/${email}` }, options);
+  }
+
+  /**
+   * Get an invitation.
+   *
+   * It is not found once it is accepted, revoked or expired.
+   *
+   * Scope: `staff:read` or `staff:write`.
+   */
+  getInvitation(hotelId: string, email: string, options?: CallOptions): Promise<types.Invitation> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/invitations/${email}` }, options);
+  }
+
+  /**
+   * Get the staff of a hotel.
+   *
+   * For managers of the hotel and administrators.
+   *
+   * Scope: `staff:read` or `staff:write`.
+   */
+  get(hotelId: string, options?: CallOptions): Promise<types.Staff> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/staff` }, options);
+  }
+
+  /**
+   * Remove a member of staff.
+   *
+   * The user is signed out. Nobody can remove themselves: 409 `own-role`.
+   *
+   * Scope: `staff:write`.
+   */
+  removeMember(hotelId: string, userId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/staff/${userId}` }, options);
+  }
+
+  /**
+   * Change the role of a member of staff.
+   *
+   * The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
+   *
+   * Scope: `staff:write`.
+   */
+  updateMember(hotelId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PATCH", path: path`/v1/hotels/${hotelId}/staff/${userId}`, body }, options);
+  }
+
+  /**
+   * Set the name of a colleague.
+   *
+   * All postings of this user at the hotel show it. It begins as the name of the account, does not follow changes of the account,
+   * and is kept for as long as invoices are. The user can be one of another server, whose postings were imported.
+   * A name that a colleague has gets a number, as in `Ada King(2)`.
+   *
+   * Scope: `staff:write`.
+   */
+  setName(hotelId: string, userId: string, body: types.StaffNameCreate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PUT", path: path`/v1/hotels/${hotelId}/staff/${userId}/name`, body }, options);
+  }
+}
+
+/** Operations on stays. */
+export class StaysResource extends Resource {
+  /**
+   * List stays by status and room.
+   *
+   * One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
+   * `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
+   *
+   * Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  list(hotelId: string, query?: types.ListStaysQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/stays`, query }, options);
+  }
+
+  /**
+   * Add rooms.
+   *
+   * For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+   * of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+   * rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+   * unless `If-Match` has the present version.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  add(reservationId: string, body: types.ReservationStaysCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Cancel one room.
+   *
+   * The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+   * the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+   * reservation. Repeating it changes nothing.
+   *
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+   */
+  cancel(reservationId: string, stayId: string, body?: types.StayCancel, query?: types.CancelStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the check-in of one room.
+   *
+   * Like `undoCheckIn`: the room is expected again.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoCheckIn(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in` }, options);
+  }
+
+  /**
+   * Check one room in.
+   *
+   * Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkIn(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in`, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the check-out of one room.
+   *
+   * Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
+   * such as a discount.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoCheckOut(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out` }, options);
+  }
+
+  /**
+   * Check one room out.
+   *
+   * Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
+   * its own cancellation policy.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkOut(reservationId: string, stayId: string, body?: types.ReservationCheckOut, query?: types.CheckOutStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the no-show of one room.
+   *
+   * Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
+   * a discount.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoNoShow(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show` }, options);
+  }
+
+  /**
+   * Mark one room as a no-show.
+   *
+   * Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  noShow(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show`, takesKey: true }, options);
+  }
+
+  /**
+   * Get the registration form of a stay.
+   *
+   * 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
+   * reservation. Without a recent sign-in, a person gets masked numbers of documents.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getRegistration(reservationId: string, stayId: string, options?: CallOptions): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration` }, options);
+  }
+
+  /**
+   * Fill in the registration form of a stay.
+   *
+   * Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
+   * room is checked in, and staff also later.
+   *
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+   */
+  setRegistration(reservationId: string, stayId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration`, body }, options);
+  }
+
+  /**
+   * Release the room of a stay.
+   *
+   * Before check-in. The stay gets its room automatically again, and an upgrade ends.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  releaseRoom(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room` }, options);
+  }
+
+  /**
+   * Put a stay into a room.
+   *
+   * The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
+   * `sold-out` if the room type of an upgrade has no room left.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  assignRoom(reservationId: string, stayId: string, body: types.RoomAssignment, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room`, body }, options);
+  }
+
+  /**
+   * Swap the rooms of two stays.
+   *
+   * Both move or neither, each as with `assignRoom`, so no spare room is needed. The response, `If-Match` and `ETag` are those of the
+   * reservation in the path.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  swapRooms(reservationId: string, stayId: string, body: types.RoomSwap, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/swap-rooms`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on stripe accounts. */
+export class StripeAccountsResource extends Resource {
+  /**
+   * Remove a hotel's Stripe account.
+   *
+   * New card payments go to the server's account again. The keys are kept for the refunds and saved cards of earlier payments.
+   *
+   * Scope: `bank_details:write`.
+   */
+  remove(hotelId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/stripe-account` }, options);
+  }
+
+  /**
+   * Get a hotel's Stripe account.
+   *
+   * With the address of its webhook and the state of its reconciliation. Secrets are never returned.
+   *
+   * Scope: `bank_details:write`.
+   */
+  get(hotelId: string, options?: CallOptions): Promise<types.StripeAccounts> {
+    return this.transport.json({ method: "GET", path: path`/v1/hotels/${hotelId}/stripe-account` }, options);
+  }
+
+  /**
+   * Set a hotel's Stripe account.
+   *
+   * New card payments of the hotel then go to this account in place of the server's. The keys are tried at Stripe, and must be of
+   * the server's mode. New keys of the same account replace the old ones. Then add an endpoint at Stripe with the `webhook_url` of
+   * the response, and send its `webhook_secret` alone.
+   *
+   * Scope: `bank_details:write`.
+   */
+  set(hotelId: string, body: types.StripeAccountUpdate, options?: CallOptions): Promise<types.StripeAccounts> {
+    return this.transport.json({ method: "PUT", path: path`/v1/hotels/${hotelId}/stripe-account`, body }, options);
+  }
+}
+
+/** Operations on templates. */
 export class TemplatesResource extends Resource {
   /**
    * Templates.
@@ -3886,12 +4357,12 @@ export class TemplatesResource extends Resource {
   }
 }
 
-/** Operations on `test-clocks`. */
+/** Operations on test clocks. */
 export class TestClocksResource extends Resource {
   /**
-   * List the test clocks of the properties that you manage.
+   * List the test clocks of the hotels that you manage.
    *
-   * Sorted by the property's id.
+   * Sorted by the hotel's id.
    *
    * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
@@ -3902,9 +4373,9 @@ export class TestClocksResource extends Resource {
   /**
    * Create a test clock.
    *
-   * From then on the property has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
-   * and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
-   * bank, `test-clock-exists` if the property has one.
+   * From then on the hotel has a time of its own. Its offers, holds, cancellation deadlines, rules of the front desk, mails
+   * and events follow it; other hotels, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
+   * bank, `test-clock-exists` if the hotel has one.
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
@@ -3915,7 +4386,7 @@ export class TestClocksResource extends Resource {
   /**
    * Delete a test clock.
    *
-   * The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
+   * The hotel is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
    * reservations stay, with times that may be in the future.
    *
    * Scope: `hotel:write` or `hotel:manage`.
@@ -3925,9 +4396,9 @@ export class TestClocksResource extends Resource {
   }
 
   /**
-   * Get the test clock of a property.
+   * Get the test clock of a hotel.
    *
-   * Returns the present time at the property.
+   * Returns the present time at the hotel.
    *
    * Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
@@ -3948,7 +4419,46 @@ export class TestClocksResource extends Resource {
   }
 }
 
-/** Operations on `users`. */
+/** Operations on upgrades. */
+export class UpgradesResource extends Resource {
+  /**
+   * Get the state of upgrades.
+   *
+   * The rules that the services run, the program of each node, the upgrade in progress, and the last completed one.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(options?: CallOptions): Promise<types.ClusterUpgrade> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/upgrade` }, options);
+  }
+
+  /**
+   * Begin an upgrade.
+   *
+   * Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
+   * new program. Create a backup first, and restart the nodes once the state is `waiting_for_restarts`; `auberge upgrade` guides you
+   * through these steps. Repeating the request sets the barriers that are missing. A token from `/v1/cluster/token` is accepted.
+   *
+   * Scope: `cluster:manage`.
+   */
+  begin(body: types.ClusterUpgradeBegin, query?: types.BeginUpgradeQuery, options?: CallOptions & KeyOption): Promise<types.ClusterUpgradePlan> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Call an upgrade off.
+   *
+   * Lifts the barriers, so that the groups continue with the rules that they had. Refused while a node runs the new rules, and once a
+   * group has activated them. A token from `/v1/cluster/token` is accepted.
+   *
+   * Scope: `cluster:manage`.
+   */
+  cancel(options?: CallOptions & KeyOption): Promise<types.ClusterUpgrade> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/upgrade/cancel`, takesKey: true }, options);
+  }
+}
+
+/** Operations on users. */
 export class UsersResource extends Resource {
   /**
    * List accounts.
@@ -3997,13 +4507,23 @@ export class UsersResource extends Resource {
   /**
    * Change your account.
    *
-   * A new password and a new address need the current password. They end all sessions of the account: a new password at
-   * once, a new address when the link in the mail to it is opened. Until then, the account keeps its address.
+   * Its name or its language. `changeEmail` and `changePassword` change the rest.
    *
    * Scope: `profile`.
    */
   updateMe(body: types.UserUpdate, options?: CallOptions & MatchOption): Promise<types.User> {
     return this.transport.json({ method: "PATCH", path: path`/v1/users/me`, body }, options);
+  }
+
+  /**
+   * Change your email address.
+   *
+   * A link is mailed to the new address, which is the `pending_email` until the link is opened. That ends all sessions of the account.
+   *
+   * Scope: `profile`.
+   */
+  changeEmail(body: types.EmailChange, options?: CallOptions & MatchOption): Promise<types.User> {
+    return this.transport.json({ method: "PUT", path: path`/v1/users/me/email`, body }, options);
   }
 
   /**
@@ -4028,6 +4548,17 @@ export class UsersResource extends Resource {
    */
   acceptInvitations(options?: CallOptions & KeyOption & MatchOption): Promise<void> {
     return this.transport.empty({ method: "POST", path: path`/v1/users/me/invitations/accept`, takesKey: true }, options);
+  }
+
+  /**
+   * Change your password.
+   *
+   * This ends all sessions of the account.
+   *
+   * Scope: `profile`.
+   */
+  changePassword(body: types.PasswordChange, options?: CallOptions & MatchOption): Promise<types.User> {
+    return this.transport.json({ method: "PUT", path: path`/v1/users/me/password`, body }, options);
   }
 
   /**
@@ -4104,14 +4635,14 @@ export class UsersResource extends Resource {
   }
 }
 
-/** Operations on `webhook-endpoints`. */
+/** Operations on webhook endpoints. */
 export class WebhookEndpointsResource extends Resource {
   /**
    * List webhook endpoints.
    *
    * Your own, oldest first.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListWebhookEndpointsQuery, options?: CallOptions): Pages<types.WebhookEndpointPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints`, query }, options);
@@ -4126,7 +4657,7 @@ export class WebhookEndpointsResource extends Resource {
    * posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
    * ignore ids that you have processed. For OAuth clients only, with a token of their own.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   create(body: types.WebhookEndpointCreate, options?: CallOptions & KeyOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints`, body, takesKey: true }, options);
@@ -4137,7 +4668,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * With its deliveries. The events stay in the feed.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   delete(endpointId: string, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -4148,7 +4679,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Without its secret, which is only in the responses that create or rotate it.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   get(endpointId: string, options?: CallOptions): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -4159,7 +4690,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   update(endpointId: string, body: types.WebhookEndpointUpdate, options?: CallOptions & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "PATCH", path: path`/v1/webhook-endpoints/${endpointId}`, body }, options);
@@ -4170,7 +4701,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Those of the newest events first, with their attempts, for 30 days.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   listDeliveries(endpointId: string, query?: types.ListWebhookDeliveriesQuery, options?: CallOptions): Pages<types.WebhookDeliveryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}/deliveries`, query }, options);
@@ -4182,7 +4713,7 @@ export class WebhookEndpointsResource extends Resource {
    * For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
    * it. The id of a delivery is that of its event.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   replayDelivery(endpointId: string, eventId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/deliveries/${eventId}/replay`, takesKey: true }, options);
@@ -4194,7 +4725,7 @@ export class WebhookEndpointsResource extends Resource {
    * The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
    * you can change your installations one after another.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   rotateSecret(endpointId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/rotate-secret`, takesKey: true }, options);
@@ -4206,7 +4737,7 @@ export class WebhookEndpointsResource extends Resource {
    * Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
    * `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
    *
-   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
    */
   test(endpointId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/test`, takesKey: true }, options);
@@ -4216,51 +4747,123 @@ export class WebhookEndpointsResource extends Resource {
 /** All resources of the API. */
 export class Resources {
   readonly authorizedApps: AuthorizedAppsResource;
+  readonly backups: BackupsResource;
+  readonly blocks: BlocksResource;
+  readonly books: BooksResource;
+  readonly calendarFeeds: CalendarFeedsResource;
+  readonly calendars: CalendarsResource;
+  readonly cashBook: CashBookResource;
+  readonly channelConnections: ChannelConnectionsResource;
+  readonly channelMessages: ChannelMessagesResource;
+  readonly channelReservations: ChannelReservationsResource;
   readonly cities: CitiesResource;
   readonly clients: ClientsResource;
   readonly cluster: ClusterResource;
+  readonly companies: CompaniesResource;
   readonly destinations: DestinationsResource;
   readonly documents: DocumentsResource;
+  readonly doorAccess: DoorAccessResource;
+  readonly enquiries: EnquiriesResource;
   readonly events: EventsResource;
+  readonly exports: ExportsResource;
+  readonly extras: ExtrasResource;
   readonly findings: FindingsResource;
+  readonly folios: FoliosResource;
+  readonly frontDesk: FrontDeskResource;
+  readonly groups: GroupsResource;
+  readonly guests: GuestsResource;
   readonly hotels: HotelsResource;
+  readonly housekeeping: HousekeepingResource;
   readonly invoices: InvoicesResource;
-  readonly signingKeys: SigningKeysResource;
+  readonly moves: MovesResource;
+  readonly nodes: NodesResource;
+  readonly offers: OffersResource;
   readonly paymentSettings: PaymentSettingsResource;
   readonly payments: PaymentsResource;
+  readonly photos: PhotosResource;
   readonly privacy: PrivacyResource;
-  readonly properties: PropertiesResource;
+  readonly promotionCodes: PromotionCodesResource;
+  readonly ratePlans: RatePlansResource;
+  readonly refunds: RefundsResource;
+  readonly reports: ReportsResource;
+  readonly reservationMessages: ReservationMessagesResource;
+  readonly reservationNotes: ReservationNotesResource;
   readonly reservations: ReservationsResource;
   readonly reviews: ReviewsResource;
+  readonly roomTypes: RoomTypesResource;
+  readonly rooms: RoomsResource;
+  readonly sales: SalesResource;
+  readonly search: SearchResource;
   readonly securityLog: SecurityLogResource;
   readonly sessions: SessionsResource;
+  readonly signingKeys: SigningKeysResource;
+  readonly staff: StaffResource;
+  readonly stays: StaysResource;
+  readonly stripeAccounts: StripeAccountsResource;
   readonly templates: TemplatesResource;
   readonly testClocks: TestClocksResource;
+  readonly upgrades: UpgradesResource;
   readonly users: UsersResource;
   readonly webhookEndpoints: WebhookEndpointsResource;
 
   constructor(transport: Transport) {
     this.authorizedApps = new AuthorizedAppsResource(transport);
+    this.backups = new BackupsResource(transport);
+    this.blocks = new BlocksResource(transport);
+    this.books = new BooksResource(transport);
+    this.calendarFeeds = new CalendarFeedsResource(transport);
+    this.calendars = new CalendarsResource(transport);
+    this.cashBook = new CashBookResource(transport);
+    this.channelConnections = new ChannelConnectionsResource(transport);
+    this.channelMessages = new ChannelMessagesResource(transport);
+    this.channelReservations = new ChannelReservationsResource(transport);
     this.cities = new CitiesResource(transport);
     this.clients = new ClientsResource(transport);
     this.cluster = new ClusterResource(transport);
+    this.companies = new CompaniesResource(transport);
     this.destinations = new DestinationsResource(transport);
     this.documents = new DocumentsResource(transport);
+    this.doorAccess = new DoorAccessResource(transport);
+    this.enquiries = new EnquiriesResource(transport);
     this.events = new EventsResource(transport);
+    this.exports = new ExportsResource(transport);
+    this.extras = new ExtrasResource(transport);
     this.findings = new FindingsResource(transport);
+    this.folios = new FoliosResource(transport);
+    this.frontDesk = new FrontDeskResource(transport);
+    this.groups = new GroupsResource(transport);
+    this.guests = new GuestsResource(transport);
     this.hotels = new HotelsResource(transport);
+    this.housekeeping = new HousekeepingResource(transport);
     this.invoices = new InvoicesResource(transport);
-    this.signingKeys = new SigningKeysResource(transport);
+    this.moves = new MovesResource(transport);
+    this.nodes = new NodesResource(transport);
+    this.offers = new OffersResource(transport);
     this.paymentSettings = new PaymentSettingsResource(transport);
     this.payments = new PaymentsResource(transport);
+    this.photos = new PhotosResource(transport);
     this.privacy = new PrivacyResource(transport);
-    this.properties = new PropertiesResource(transport);
+    this.promotionCodes = new PromotionCodesResource(transport);
+    this.ratePlans = new RatePlansResource(transport);
+    this.refunds = new RefundsResource(transport);
+    this.reports = new ReportsResource(transport);
+    this.reservationMessages = new ReservationMessagesResource(transport);
+    this.reservationNotes = new ReservationNotesResource(transport);
     this.reservations = new ReservationsResource(transport);
     this.reviews = new ReviewsResource(transport);
+    this.roomTypes = new RoomTypesResource(transport);
+    this.rooms = new RoomsResource(transport);
+    this.sales = new SalesResource(transport);
+    this.search = new SearchResource(transport);
     this.securityLog = new SecurityLogResource(transport);
     this.sessions = new SessionsResource(transport);
+    this.signingKeys = new SigningKeysResource(transport);
+    this.staff = new StaffResource(transport);
+    this.stays = new StaysResource(transport);
+    this.stripeAccounts = new StripeAccountsResource(transport);
     this.templates = new TemplatesResource(transport);
     this.testClocks = new TestClocksResource(transport);
+    this.upgrades = new UpgradesResource(transport);
     this.users = new UsersResource(transport);
     this.webhookEndpoints = new WebhookEndpointsResource(transport);
   }

@@ -30,7 +30,7 @@ export type AccountNumber = {
  * The settings of the files for the accountant. They change no entry.
  *
  * - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
- * in the CSV files of German properties, which then use SKR 03. With a chart, a property outside Germany is offered DATEV too.
+ * in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
  */
 export type Accounting = {
     /**
@@ -38,12 +38,12 @@ export type Accounting = {
      */
     account_digits?: number;
     /**
-     * The property's own numbers.
+     * The hotel's own numbers.
      */
     account_numbers?: Array<AccountNumber>;
     chart?: ChartOfAccounts;
     /**
-     * The number of the property at the tax adviser (Mandantennummer).
+     * The number of the hotel at the tax adviser (Mandantennummer).
      */
     client_number?: number;
     /**
@@ -60,7 +60,7 @@ export type Accounting = {
  * The settings of the files for the accountant. They change no entry.
  *
  * - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
- * in the CSV files of German properties, which then use SKR 03. With a chart, a property outside Germany is offered DATEV too.
+ * in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
  */
 export type AccountingOrNull = {
     /**
@@ -68,12 +68,12 @@ export type AccountingOrNull = {
      */
     account_digits?: number;
     /**
-     * The property's own numbers.
+     * The hotel's own numbers.
      */
     account_numbers?: Array<AccountNumber>;
     chart?: ChartOfAccounts;
     /**
-     * The number of the property at the tax adviser (Mandantennummer).
+     * The number of the hotel at the tax adviser (Mandantennummer).
      */
     client_number?: number;
     /**
@@ -107,23 +107,29 @@ export type ActiveRules = {
 /**
  * A posting by which staff has lowered a price, taken something back or paid money out.
  *
- * - `amount`: For an agreed price it is the reduction of `list_total`, and only then can it be negative.
  * - `list_total`: For an agreed price: the total that the reservation would have had without it.
  */
 export type Adjustment = {
-    amount: Balance;
+    /**
+     * In minor units. For an agreed price it is the reduction of `list_total`, and only then can it be negative.
+     */
+    amount: number;
     /**
      * The user or client that has posted it.
      */
     by: string;
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     by_name?: string;
     /**
      * The company whose account has it.
      */
     company_id?: string;
+    /**
+     * The currency of `amount` (ISO 4217).
+     */
+    currency: string;
     /**
      * The business date of the posting.
      */
@@ -163,7 +169,12 @@ export type AdjustmentPage = {
 };
 
 /**
- * The availability, rates and restrictions of a property.
+ * What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+ */
+export type AgreedPriceUnit = 'night' | 'stay';
+
+/**
+ * The availability, rates and restrictions of a hotel.
  */
 export type Ari = {
     /**
@@ -233,7 +244,7 @@ export type AriNight = {
  *
  * - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
  * with any amount.
- * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ * - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
  */
 export type Article = {
     /**
@@ -247,7 +258,7 @@ export type Article = {
     id: string;
     liability?: Liability;
     /**
-     * The name on bills; unique among the property's articles and extras.
+     * The name on bills; unique among the hotel's articles and extras.
      */
     name: string;
     tax?: ExtraTax;
@@ -258,7 +269,7 @@ export type Article = {
  *
  * - `liability`: Set if the hotel owes its price to somebody else. It is then no revenue, has no tax, cannot be discounted, and can be posted
  * with any amount.
- * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ * - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
  */
 export type ArticleCreate = {
     /**
@@ -272,7 +283,7 @@ export type ArticleCreate = {
     id?: string;
     liability?: Liability;
     /**
-     * The name on bills; unique among the property's articles and extras.
+     * The name on bills; unique among the hotel's articles and extras.
      */
     name: string;
     tax?: ExtraTax;
@@ -297,7 +308,7 @@ export type AuditRecord = {
     /**
      * Sequence number
      */
-    number: number;
+    record_number: number;
     /**
      * The node, group or move that it concerns
      */
@@ -375,6 +386,36 @@ export type AuthorizedAppPage = {
 };
 
 /**
+ * The object after the event.
+ */
+export type AvailabilityEventData = {
+    object: EventAvailability;
+};
+
+/**
+ * The number of rooms for sale changed on some nights.
+ */
+export type AvailabilityUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: AvailabilityEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'availability.updated';
+};
+
+/**
  * An encrypted archive of all groups at one point in time, on the disk of a node.
  */
 export type Backup = {
@@ -387,6 +428,10 @@ export type Backup = {
      */
     created_at: string;
     /**
+     * Why it could not be created, is damaged, or lacks a group
+     */
+    error?: string;
+    /**
      * Its id, and the name of its file (`….backup`) in the directory `backups` of the node
      */
     id: string;
@@ -394,10 +439,6 @@ export type Backup = {
      * The node that has it
      */
     node: string;
-    /**
-     * Why it could not be created, is damaged, or lacks a group
-     */
-    problem?: string;
     state: BackupState;
 };
 
@@ -502,6 +543,10 @@ export type BeyondCredit = 'discount' | 'due_again';
  */
 export type Block = {
     /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    allotments: Array<BlockRooms>;
+    /**
      * The hotel's page with the block's dates and rooms, for its guests.
      */
     booking_url: string;
@@ -527,7 +572,7 @@ export type Block = {
      */
     guest_rooms_max: number;
     /**
-     * The property.
+     * The hotel.
      */
     hotel_id: string;
     /**
@@ -554,10 +599,6 @@ export type Block = {
      * When its remaining rooms went back on sale.
      */
     released_at?: string;
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    rooms: Array<BlockRooms>;
     status: BlockStatus;
     /**
      * When it was last changed or released. A pick-up does not count.
@@ -571,6 +612,10 @@ export type Block = {
  * - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
  */
 export type BlockCreate = {
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    allotments: Array<BlockRoomsCreate>;
     /**
      * The organiser.
      */
@@ -592,11 +637,37 @@ export type BlockCreate = {
      * The name of the group or the event. Guests who open the booking link see it.
      */
     name: string;
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    rooms: Array<BlockRoomsCreate>;
     status: BlockStatus;
+};
+
+/**
+ * A block was added.
+ */
+export type BlockCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: BlockEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'block.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type BlockEventData = {
+    object: EventBlock;
 };
 
 /**
@@ -653,6 +724,29 @@ export type BlockPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * The remaining rooms of a block went back on sale, at its cut-off or earlier.
+ */
+export type BlockReleasedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: BlockEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'block.released';
 };
 
 /**
@@ -723,6 +817,10 @@ export type BlockStatus = 'tentative' | 'definite' | 'cancelled' | (string & {})
  */
 export type BlockUpdate = {
     /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    allotments?: Array<BlockRoomsCreate>;
+    /**
      * The organiser.
      */
     company_id?: string | null;
@@ -743,11 +841,30 @@ export type BlockUpdate = {
      * The name of the group or the event. Guests who open the booking link see it.
      */
     name?: string;
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    rooms?: Array<BlockRoomsCreate>;
     status?: BlockStatus;
+};
+
+/**
+ * A block's details changed, such as its status or its cut-off. A pick-up has the events of its reservation.
+ */
+export type BlockUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: BlockEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'block.updated';
 };
 
 /**
@@ -790,7 +907,7 @@ export type BookedExtra = {
 export type BookingDateType = 'arrival' | 'stay' | 'booking';
 
 /**
- * The state of a property's books.
+ * The state of a hotel's books.
  */
 export type Books = {
     /**
@@ -816,6 +933,36 @@ export type Books = {
 };
 
 /**
+ * The night audit has sealed a day of the books.
+ */
+export type BusinessDayClosedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: BusinessDayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'business_day.closed';
+};
+
+/**
+ * The object after the event.
+ */
+export type BusinessDayEventData = {
+    object: EventBusinessDay;
+};
+
+/**
  * The company or person that an invoice is addressed to.
  */
 export type Buyer = {
@@ -836,7 +983,7 @@ export type Buyer = {
      */
     name: string;
     /**
-     * Absent in places that have none.
+     * The postcode, in places that have one.
      */
     postcode?: string;
     /**
@@ -862,13 +1009,13 @@ export type CalendarChange = {
      */
     by: string;
     /**
+     * Counts the changes of the hotel.
+     */
+    change_number: number;
+    /**
      * The first night.
      */
     from: string;
-    /**
-     * Counts the changes of the property.
-     */
-    number: number;
     /**
      * The room types.
      */
@@ -1090,9 +1237,13 @@ export type CalendarNightPage = {
 };
 
 /**
- * Changes to each night of a range. Absent fields are unchanged.
+ * Changes to each night of a range. Absent members are unchanged.
  */
 export type CalendarUpdate = {
+    /**
+     * Whether a price of 0 is meant. Otherwise it is refused.
+     */
+    allow_zero_price?: boolean;
     /**
      * Whether these days are closed to arrival.
      */
@@ -1136,21 +1287,35 @@ export type CalendarUpdate = {
 };
 
 /**
+ * How much an update of calendars changes. Nights that have its values already do not count.
+ */
+export type CalendarUpdateResult = {
+    /**
+     * The number of dates on which any value changes.
+     */
+    night_count: number;
+    /**
+     * The number of room types of which any value changes.
+     */
+    room_type_count: number;
+};
+
+/**
  * The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
  */
 export type CancellationRule = {
     /**
+     * The fee as the price of so many first nights.
+     */
+    fee_nights?: number;
+    /**
+     * The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+     */
+    fee_percent?: number;
+    /**
      * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
      */
     free_until_hours?: number;
-    /**
-     * The fee as the price of so many first nights.
-     */
-    penalty_nights?: number;
-    /**
-     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-     */
-    penalty_percent?: number;
     /**
      * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
      */
@@ -1162,17 +1327,17 @@ export type CancellationRule = {
  */
 export type CancellationRuleOrNull = {
     /**
+     * The fee as the price of so many first nights.
+     */
+    fee_nights?: number;
+    /**
+     * The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+     */
+    fee_percent?: number;
+    /**
      * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
      */
     free_until_hours?: number;
-    /**
-     * The fee as the price of so many first nights.
-     */
-    penalty_nights?: number;
-    /**
-     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-     */
-    penalty_percent?: number;
     /**
      * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
      */
@@ -1184,47 +1349,47 @@ export type CancellationRuleOrNull = {
  */
 export type CancellationRuleStep = {
     /**
+     * The fee as the price of so many first nights.
+     */
+    fee_nights?: number;
+    /**
+     * The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+     */
+    fee_percent?: number;
+    /**
      * The fee begins this many hours before check-in.
      */
     hours_before: number;
-    /**
-     * The fee as the price of so many first nights.
-     */
-    penalty_nights?: number;
-    /**
-     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
-     */
-    penalty_percent?: number;
 };
 
 /**
  * A later cancellation fee.
  *
- * - `penalty`: The fee for all rooms.
+ * - `fee`: The fee for all rooms.
  */
 export type CancellationStep = {
     /**
      * The fee applies after this instant.
      */
     begins_at: string;
-    penalty: Money;
+    fee: Money;
 };
 
 /**
  * The cancellation terms.
  *
- * - `penalty`: The cancellation fee after that.
+ * - `fee`: The cancellation fee after that.
  */
 export type CancellationTerms = {
     /**
      * Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
      */
     cancellable_until: string;
+    fee: Money;
     /**
      * Cancellation is free until this instant; null: never free.
      */
     free_until: string | null;
-    penalty: Money;
     /**
      * Higher fees that begin later, the earliest first. Omitted if there are none.
      */
@@ -1266,7 +1431,7 @@ export type CashDayMethod = {
     /**
      * The method, as in reports.
      */
-    paid_by: string;
+    payment_method: string;
     /**
      * The payments, in minor units.
      */
@@ -1286,7 +1451,7 @@ export type CashDayPerson = {
      */
     by?: string;
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     by_name?: string;
     /**
@@ -1327,7 +1492,7 @@ export type CashEntry = {
      */
     by?: string;
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     by_name?: string;
     /**
@@ -1339,14 +1504,14 @@ export type CashEntry = {
      */
     date: string;
     /**
+     * From 1, without gaps.
+     */
+    entry_number: number;
+    /**
      * For a `count`: the cash that the drawer should have had, in minor units.
      */
     expected_amount?: number;
     kind: CashEntryKind;
-    /**
-     * From 1, without gaps.
-     */
-    number: number;
     /**
      * The text that staff has given.
      */
@@ -1356,13 +1521,13 @@ export type CashEntry = {
      */
     reservation_id?: string;
     /**
-     * The `number` of its reversal.
+     * Its reversal.
      */
-    reversed_by?: number;
+    reversed_by_entry_number?: number;
     /**
-     * The `number` of the entry that it reverses.
+     * The entry that it reverses.
      */
-    reverses?: number;
+    reverses_entry_number?: number;
     /**
      * The sale of a payment.
      */
@@ -1371,13 +1536,13 @@ export type CashEntry = {
 
 /**
  * An entry that staff makes.
- *
- * - `amount`: In the currency of the property. For a `count`, all cash in the drawer.
- * - `kind`: `cash_in`, `cash_out`, `payout`, `tip_payout` or `count`.
  */
 export type CashEntryCreate = {
-    amount: Money;
-    kind: CashEntryKind;
+    /**
+     * In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
+     */
+    amount: number;
+    kind: ManualCashKind;
     /**
      * Required for a `payout`. An erasure keeps it, so it must not name a guest.
      */
@@ -1409,7 +1574,7 @@ export type CashEntryPage = {
 };
 
 /**
- * Whether a property records payments in cash: `on` or `off`.
+ * Whether a hotel records payments in cash: `on` or `off`.
  */
 export type CashPayments = 'on' | 'off' | (string & {});
 
@@ -1420,7 +1585,7 @@ export type CashPayments = 'on' | 'off' | (string & {});
  * - `collected`: The amount that the portal collects.
  * - `commission`: The portal's commission.
  * - `included_tourist_tax`: The tourist tax within that price.
- * - `paid`: The amount that was paid to the property at the channel manager.
+ * - `paid`: The amount that was paid to the hotel at the channel manager.
  * - `total`: The price of all its rooms.
  */
 export type ChannelAmounts = {
@@ -1474,7 +1639,7 @@ export type ChannelConnection = {
     exchanged_at?: string;
     failure?: ChannelFailure;
     /**
-     * The properties of the account at the channel manager, as they were last read.
+     * The listings of the account at the channel manager, as they were last read.
      */
     listings: Array<ChannelListing>;
     mapping?: ChannelMapping;
@@ -1508,7 +1673,7 @@ export type ChannelConnectionStatus = 'connecting' | 'needs_code' | 'off' | 'on'
 /**
  * Changes. Absent members are unchanged.
  *
- * - `mapping`: Replaces the whole mapping. Its property changes only while the connection is off.
+ * - `mapping`: Replaces the whole mapping. Its listing changes only while the connection is off.
  */
 export type ChannelConnectionUpdate = {
     /**
@@ -1528,6 +1693,7 @@ export type ChannelConnectionUpdate = {
  * - `change`: The change of the stay that waits for its payment, else the latest one.
  * - `channel_message`: Its message in the inbox, if that waits or has made no reservation.
  * - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+ * - `fee`: The fee of a cancellation, a no-show or an early departure.
  * - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
  * - `invoice_address`: Who receives the invoice.
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -1535,7 +1701,6 @@ export type ChannelConnectionUpdate = {
  * - `payment`: When it is paid, and what a hold waits for.
  * - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
  * there is none.
- * - `penalty`: The fee of a cancellation, a no-show or an early departure.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
  * the hotel's day, because until then these can be undone.
  * - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
@@ -1593,10 +1758,11 @@ export type ChannelDelivery = {
      * The extras in the total. Omitted if there are none.
      */
     extras?: Array<BookedExtra>;
+    fee?: Money;
     fee_if_cancelled_now?: Money;
     guest?: ReservationGuest;
     /**
-     * The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+     * The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
      */
     guest_id?: string;
     /**
@@ -1632,7 +1798,6 @@ export type ChannelDelivery = {
      */
     payment_id?: string;
     payout_due?: Money;
-    penalty?: Money;
     /**
      * The promotion code whose discount the prices have.
      */
@@ -1684,6 +1849,10 @@ export type ChannelDelivery = {
      * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
      */
     taxes_at_hotel?: Array<TaxAtHotel>;
+    /**
+     * Whether it was made with a test bank, or at a demo hotel.
+     */
+    test?: boolean;
     /**
      * The hotel's time zone.
      */
@@ -1833,7 +2002,7 @@ export type ChannelGuest = {
 export type ChannelGuestField = 'name' | 'email' | 'phone' | 'country' | 'requests' | (string & {});
 
 /**
- * A property at the channel manager.
+ * A hotel at the channel manager.
  */
 export type ChannelListing = {
     /**
@@ -1845,13 +2014,13 @@ export type ChannelListing = {
      */
     external_id: string;
     /**
+     * Its room types.
+     */
+    external_rooms: Array<ChannelListingRoom>;
+    /**
      * Its name there.
      */
     name: string;
-    /**
-     * Its room types.
-     */
-    rooms: Array<ChannelListingRoom>;
 };
 
 /**
@@ -1891,7 +2060,7 @@ export type ChannelListingRoom = {
 };
 
 /**
- * The room types and rate plans that a property at the channel manager sells.
+ * The room types and rate plans that a listing at the channel manager sells.
  */
 export type ChannelMapping = {
     /**
@@ -1901,17 +2070,17 @@ export type ChannelMapping = {
     /**
      * Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
      */
-    rooms: Array<ChannelRoomMapping>;
+    room_mappings: Array<ChannelRoomMapping>;
 };
 
 /**
  * The latest message about a portal's booking.
  *
- * - `amounts`: Its amounts as they were read.
+ * - `booking_amounts`: Its amounts as they were read.
  * - `status`: A `pending` one is stored, and will be applied.
  */
 export type ChannelMessage = {
-    amounts: ChannelAmounts;
+    booking_amounts: ChannelAmounts;
     /**
      * Whether the portal has cancelled it.
      */
@@ -1966,7 +2135,7 @@ export type ChannelMessage = {
 /**
  * A way to resolve a message.
  */
-export type ChannelMessageAction = 'dismiss' | 'map_room' | 'set_rate' | 'keep_desk' | 'take_channel' | 'accept' | 'same_booking' | 'other_booking';
+export type ChannelMessageAction = 'dismiss' | 'keep_desk' | 'take_channel' | 'same_booking' | 'other_booking';
 
 /**
  * One page of a list.
@@ -1987,31 +2156,41 @@ export type ChannelMessagePage = {
 };
 
 /**
- * The answer to a problem of a message.
+ * A rate of exchange.
+ *
+ * - `channel_price`: Any amount in the portal's currency, such as 100.00.
+ * - `hotel_price`: Its value in the hotel's currency.
+ */
+export type ChannelMessageRate = {
+    channel_price: Money;
+    hotel_price: Money;
+};
+
+/**
+ * A choice among the answers that a message offers.
  *
  * - `action`: `keep_desk` and `take_channel` decide all its clashes. `dismiss` leaves the rest of the message to be entered by hand.
- * `accept` answers its `doubts`; an unknown status then counts as confirmed.
- * - `amounts`: For `accept`: the right amounts, which need `refunds:write`. One that is absent stays as it was read.
- * - `channel_price`: For `set_rate`: any amount in the portal's currency, such as 100.00.
- * - `hotel_price`: For `set_rate`: its value in the property's currency.
  */
 export type ChannelMessageResolve = {
     action: ChannelMessageAction;
-    amounts?: ChannelAmounts;
-    channel_price?: Money;
-    hotel_price?: Money;
     /**
-     * For `same_booking` and `other_booking`: that of the problem.
+     * The import that `same_booking` or `other_booking` is about: a message can resemble several.
      */
     reservation_id?: string;
+};
+
+/**
+ * The room type of a portal's room.
+ */
+export type ChannelMessageRoom = {
     /**
-     * For `map_room`: that of the problem.
+     * That of the problem.
      */
-    room_code?: string;
+    room_code: string;
     /**
-     * For `map_room`: the property's room type.
+     * The hotel's room type.
      */
-    room_type_id?: string;
+    room_type_id: string;
 };
 
 /**
@@ -2035,7 +2214,7 @@ export type ChannelPreview = {
     /**
      * The mapped rooms.
      */
-    rooms: Array<ChannelPreviewRoom>;
+    room_previews: Array<ChannelPreviewRoom>;
 };
 
 /**
@@ -2051,7 +2230,7 @@ export type ChannelPreviewBookings = {
      */
     known_count: number;
     /**
-     * Those that the property does not have yet.
+     * Those that the hotel does not have yet.
      */
     new_count: number;
     /**
@@ -2204,7 +2383,8 @@ export type ChannelProblem = {
 export type ChannelProblemKind = 'unmapped_room' | 'currency' | 'clash' | 'resembles_import' | 'requested' | 'not_understood' | 'invalid' | (string & {});
 
 /**
- * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+ * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan with prices by
+ * occupancy is mapped to several.
  */
 export type ChannelRateMapping = {
     /**
@@ -2230,11 +2410,11 @@ export type ChannelRefusal = 'fewer_rooms' | 'more_rooms' | 'restrictions' | 'ot
  * - `collected`: The amount that the portal collects, if it is not the total. It overrides `paid_at_channel`, and the guest pays the rest.
  * - `commission`: The portal's commission. It is credited to the portal's account.
  * - `guest`: The guest. No mail is sent.
- * - `included_tourist_tax`: The tourist tax within the totals. It replaces the property's own.
- * - `paid`: The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
+ * - `included_tourist_tax`: The tourist tax within the totals. It replaces the hotel's own.
+ * - `paid`: The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as before if there are no `stays`.
  * - `status`: Its status there. A `requested` one holds its rooms, and makes no reservation until it is confirmed.
  * - `tourist_tax`: `in_total`: the totals contain it. `at_hotel`: the guest pays it there. `remitted_by_channel`: the portal pays it to the authority,
- * and the totals do not contain it. By default it is as in the property's own prices.
+ * and the totals do not contain it. By default it is as in the hotel's own prices.
  * - `virtual_card_total`: The amount on that card, if it is not the total.
  */
 export type ChannelReservation = {
@@ -2294,7 +2474,7 @@ export type ChannelRoomMapping = {
 /**
  * The status of a reservation at its portal.
  */
-export type ChannelStatus = 'confirmed' | 'cancelled' | 'requested' | 'no_show';
+export type ChannelStatus = 'requested' | 'confirmed' | 'cancelled' | 'no_show';
 
 /**
  * One room of a portal's reservation.
@@ -2325,13 +2505,13 @@ export type ChannelStay = {
     /**
      * The price of each night, in the unit of `total.amount`. They share the total in this proportion, and by default equally.
      */
-    nights?: Array<number>;
+    night_amounts?: Array<number>;
     /**
      * The rate plan, for the meals and the cancellation policy. If it is absent or unknown, the first of the room type.
      */
     rate_plan_id?: string;
     /**
-     * The room type. If the property has none with this id, staff maps it.
+     * The room type. If the hotel has none with this id, staff maps it.
      */
     room_type_id: string;
     total: Money;
@@ -2736,17 +2916,17 @@ export type ClusterBalancingUpdate = {
  */
 export type ClusterCheck = {
     /**
+     * Number of groups that were checked
+     */
+    checked_group_count: number;
+    /**
      * The group that is being checked
      */
     checking?: string;
     /**
-     * Number of groups that were checked
-     */
-    groups: number;
-    /**
      * Number of all groups
      */
-    groups_total: number;
+    group_count: number;
     /**
      * Present while the check is in progress: repeat the request with this `id`
      */
@@ -2758,7 +2938,7 @@ export type ClusterCheck = {
     /**
      * Number of replicas that were compared
      */
-    replicas: number;
+    replica_count: number;
     /**
      * Number of rows that were read on a replica of each group
      */
@@ -2900,17 +3080,13 @@ export type ClusterNode = {
      */
     disk_free_bytes?: number;
     /**
-     * Number of replicas
-     */
-    groups: number;
-    /**
      * Labels for placement rules
      */
     labels: Array<string>;
     /**
      * Number of groups that it leads
      */
-    leaders: number;
+    leader_count: number;
     /**
      * Address for other nodes
      */
@@ -2923,6 +3099,10 @@ export type ClusterNode = {
      * The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
      */
     quorum: string;
+    /**
+     * Number of replicas
+     */
+    replica_count: number;
     /**
      * Restarts of its replicas after failures
      */
@@ -3236,7 +3416,7 @@ export type ClusterVacuum = {
 };
 
 /**
- * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ * A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
  *
  * - `kind`: The kind of its business.
  * - `pays`: The charges of new reservations that go to its account; by default `room`.
@@ -3275,7 +3455,7 @@ export type Company = {
      */
     email?: string;
     /**
-     * The property.
+     * The hotel.
      */
     hotel_id: string;
     /**
@@ -3284,7 +3464,7 @@ export type Company = {
     id: string;
     kind: CompanyKind;
     /**
-     * The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+     * The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
      */
     language?: string;
     /**
@@ -3301,7 +3481,7 @@ export type Company = {
      */
     postcode?: string;
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     promo_code?: string;
     /**
@@ -3312,6 +3492,10 @@ export type Company = {
      * The private rate plans that it can book, besides the public ones.
      */
     rate_plan_ids: Array<string>;
+    /**
+     * When its details were last changed.
+     */
+    updated_at: string;
     /**
      * The VAT id with its country prefix, or another tax number.
      */
@@ -3349,13 +3533,14 @@ export type CompanyAccount = {
 
 /**
  * The part of a payment or a write-off that settles another entry.
- *
- * - `amount`: The part.
  */
 export type CompanyAllocation = {
-    amount: Money;
     /**
-     * The `number` of the other entry.
+     * The part, in minor units of the entry's currency.
+     */
+    amount: number;
+    /**
+     * The other entry.
      */
     entry_number: number;
     /**
@@ -3392,7 +3577,7 @@ export type CompanyCommission = {
 };
 
 /**
- * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ * A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
  *
  * - `kind`: The kind of its business.
  * - `pays`: The charges of new reservations that go to its account; by default `room`.
@@ -3432,7 +3617,7 @@ export type CompanyCreate = {
     email?: string;
     kind?: CompanyKind;
     /**
-     * The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+     * The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
      */
     language?: string;
     /**
@@ -3449,7 +3634,7 @@ export type CompanyCreate = {
      */
     postcode?: string;
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     promo_code?: string;
     /**
@@ -3467,9 +3652,31 @@ export type CompanyCreate = {
 };
 
 /**
+ * A company was added.
+ */
+export type CompanyCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: CompanyEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'company.created';
+};
+
+/**
  * An entry of a company's account.
  *
- * - `amount`: Positive if it raises the company's debt.
  * - `kind`: The kind of the entry.
  * - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
  * - `write_off_kind`: The expense of a write-off.
@@ -3479,19 +3686,26 @@ export type CompanyEntry = {
      * The entries that it settles, or that settle it.
      */
     allocations: Array<CompanyAllocation>;
-    amount: Balance;
+    /**
+     * In minor units; positive if it raises the company's debt.
+     */
+    amount: number;
     /**
      * The user or client that posted it.
      */
     by: string;
     /**
-     * The `number` of the entry that has cancelled this one.
+     * The entry that has cancelled this one.
      */
     cancelled_by_entry_number?: number;
     /**
-     * The `number` of the entry that this one cancels.
+     * The entry that this one cancels.
      */
     cancels_entry_number?: number;
+    /**
+     * The currency code (ISO 4217), such as `EUR`.
+     */
+    currency: string;
     /**
      * The local date of its posting.
      */
@@ -3501,6 +3715,10 @@ export type CompanyEntry = {
      */
     due_on?: string;
     /**
+     * Counts the entries of the account, from 1.
+     */
+    entry_number: number;
+    /**
      * The invoice or the credit note.
      */
     invoice_id?: string;
@@ -3509,15 +3727,11 @@ export type CompanyEntry = {
      */
     invoice_number?: string;
     kind: CompanyEntryKind;
+    open: Balance;
     /**
      * How a payment was made.
      */
-    method?: string;
-    /**
-     * Counts the entries of the account, from 1.
-     */
-    number: number;
-    open: Balance;
+    payment_method?: string;
     /**
      * Why it was written off or reversed.
      */
@@ -3551,6 +3765,13 @@ export type CompanyEntryReverse = {
      * An erasure keeps it, so it must not name a guest.
      */
     reason: string;
+};
+
+/**
+ * The object after the event.
+ */
+export type CompanyEventData = {
+    object: EventCompany;
 };
 
 /**
@@ -3601,24 +3822,21 @@ export type CompanyPaymentAllocate = {
 };
 
 /**
- * Money that a company has paid, or that it has got back.
- *
- * - `amount`: In the currency of the property.
+ * Money that a company has paid.
  */
 export type CompanyPaymentCreate = {
-    amount: Money;
+    /**
+     * In minor units of the hotel's currency.
+     */
+    amount: number;
     /**
      * The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
      */
     invoice_ids?: Array<string>;
     /**
-     * `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+     * `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
      */
-    method?: string;
-    /**
-     * Records a refund instead: the property has paid this much of the company's credit back to it.
-     */
-    pay_out?: boolean;
+    payment_method?: string;
     /**
      * The text of the transfer.
      */
@@ -3630,26 +3848,80 @@ export type CompanyPaymentCreate = {
 };
 
 /**
- * A portal's payout, a payment net of commission, or commission that the property has paid.
- *
- * - `amount`: In the currency of the property.
+ * A company's payment, a refund of its credit, a write-off, or the reversal of one was recorded.
+ */
+export type CompanyPaymentCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: CompanyPaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'company_payment.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type CompanyPaymentEventData = {
+    object: EventCompanyPayment;
+};
+
+/**
+ * A company's payment settles other invoices, or was refunded or reversed.
+ */
+export type CompanyPaymentUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: CompanyPaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'company_payment.updated';
+};
+
+/**
+ * A portal's payout, a payment net of commission, or commission that the hotel has paid.
  */
 export type CompanyPayoutCreate = {
-    amount: Money;
     /**
-     * `bank_transfer` by default, `cash`, `card_terminal`, or the id of one of the property's `payment_methods`.
+     * In minor units of the hotel's currency.
      */
-    method?: string;
+    amount: number;
     /**
-     * The property has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
+     * The hotel has paid it to the company. That also needs `refunds:write`, and people need a recent sign-in.
      */
     pay_out?: boolean;
+    /**
+     * `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+     */
+    payment_method?: string;
     /**
      * The text of the transfer.
      */
     reference?: string;
     /**
-     * The day on which the money moved, today at the latest.
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
      */
     value_date?: string;
 };
@@ -3682,10 +3954,32 @@ export type CompanyReceivables = {
 };
 
 /**
- * The amounts between the property and a portal or an agent for one reservation.
+ * Credit that the hotel has paid back to a company.
+ */
+export type CompanyRefundCreate = {
+    /**
+     * In minor units of the hotel's currency.
+     */
+    amount: number;
+    /**
+     * `bank_transfer`, `cash`, `card_terminal`, or the id of one of the hotel's `payment_methods`.
+     */
+    payment_method?: string;
+    /**
+     * The text of the transfer.
+     */
+    reference?: string;
+    /**
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
+     */
+    value_date?: string;
+};
+
+/**
+ * The amounts between the hotel and a portal or an agent for one reservation.
  *
  * - `collected`: The amount that the portal collects. It is negative if that has fallen since a settlement.
- * - `commission`: The commission that the property owes.
+ * - `commission`: The commission that the hotel owes.
  */
 export type CompanyReservationItem = {
     collected: Balance;
@@ -3773,7 +4067,7 @@ export type CompanyUpdate = {
     email?: string | null;
     kind?: CompanyKind;
     /**
-     * The language of its invoices (such as `de` or `pt-PT`); by default the property's.
+     * The language of its invoices (such as `de` or `pt-PT`); by default the hotel's.
      */
     language?: string | null;
     /**
@@ -3790,7 +4084,7 @@ export type CompanyUpdate = {
      */
     postcode?: string | null;
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     promo_code?: string | null;
     /**
@@ -3808,15 +4102,40 @@ export type CompanyUpdate = {
 };
 
 /**
- * An amount that the property gives up.
+ * A company's details changed.
+ */
+export type CompanyUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: CompanyEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'company.updated';
+};
+
+/**
+ * An amount that the hotel gives up.
  *
- * - `amount`: At most its open amount, in the currency of the property.
  * - `kind`: The expense. Credit can only be written off as `rounding`.
  */
 export type CompanyWriteOffCreate = {
-    amount: Money;
     /**
-     * The `number` of one of the account's `open_items`: an invoice, or a payment with credit.
+     * At most its open amount, in minor units of the hotel's currency.
+     */
+    amount: number;
+    /**
+     * One of the account's `open_items`: an invoice, or a payment with credit.
      */
     entry_number: number;
     kind: WriteOffKind;
@@ -3824,6 +4143,20 @@ export type CompanyWriteOffCreate = {
      * An erasure keeps it, so it must not name a guest.
      */
     reason?: string;
+};
+
+/**
+ * An article that guests have taken.
+ */
+export type ConsumedArticle = {
+    /**
+     * The article.
+     */
+    extra_id: string;
+    /**
+     * How many of it.
+     */
+    quantity?: number;
 };
 
 /**
@@ -3865,70 +4198,48 @@ export type ContactDetails = {
 };
 
 /**
+ * The reason for a correction.
+ */
+export type CorrectionReason = {
+    /**
+     * Only staff reads it, and it is erased with the guest.
+     */
+    reason?: string;
+};
+
+/**
  * Credit that moves to another reservation.
- *
- * - `amount`: In the payment's currency. By default the payer's credit, as far as the payment reaches.
  */
 export type CreditMove = {
-    amount?: Money;
     /**
-     * The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+     * In minor units of the payment's currency. By default the payer's credit, as far as the payment reaches.
+     */
+    amount?: number;
+    /**
+     * The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
      */
     reservation_id: string;
 };
 
 /**
- * A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
- *
- * - `amount`: The amount of the refund.
- */
-export type CreditNote = {
-    amount: Money;
-    /**
-     * When it was issued.
-     */
-    issued_at: string;
-    /**
-     * `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
-     */
-    number: string;
-    /**
-     * The refund that it documents.
-     */
-    refund_id: string;
-    /**
-     * The refund receipt that this one reverses, because the bank returned the money of the refund.
-     */
-    reverses?: string;
-};
-
-/**
- * One page of a list.
- */
-export type CreditNotePage = {
-    /**
-     * The items of this page.
-     */
-    items: Array<CreditNote>;
-    /**
-     * The cursor of the next page; null after the last page.
-     */
-    next_cursor: string | null;
-    /**
-     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-     */
-    unreachable?: Array<string>;
-};
-
-/**
- * The order of day, month and year.
+ * The meaning of `01/02/2027`.
  */
 export type DateOrder = 'dmy' | 'mdy';
 
 /**
- * The sign before the decimals of an amount.
+ * The sign before the decimals, which decides the meaning of `1,200`.
  */
 export type DecimalMark = 'point' | 'comma';
+
+/**
+ * Another due date of a deposit.
+ */
+export type DepositExtend = {
+    /**
+     * The last day to pay it, from today to the check-in date.
+     */
+    deposit_due_on: string;
+};
 
 /**
  * The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
@@ -3948,9 +4259,9 @@ export type Derivation = {
      */
     percent?: number;
     /**
-     * The reference or the name of a rate plan of the same room type. It may be off sale.
+     * The name of a rate plan of the same room type, or its reference. It may be off sale.
      */
-    rate_plan: string;
+    rate_plan_name: string;
 };
 
 /**
@@ -3971,9 +4282,9 @@ export type DerivationOrNull = {
      */
     percent?: number;
     /**
-     * The reference or the name of a rate plan of the same room type. It may be off sale.
+     * The name of a rate plan of the same room type, or its reference. It may be off sale.
      */
-    rate_plan: string;
+    rate_plan_name: string;
 } | null;
 
 /**
@@ -3985,7 +4296,7 @@ export type DeskGuest = {
      */
     country?: string;
     /**
-     * The email address; without one, no mails are sent.
+     * The email address, which receives the confirmation. Without one, no mails are sent.
      */
     email?: string;
     /**
@@ -4003,16 +4314,11 @@ export type DeskGuest = {
 };
 
 /**
- * How a guest for whom staff books pays.
- */
-export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link' | 'deposit';
-
-/**
  * A reservation that staff makes for a guest.
  *
  * - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
- * - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
- * ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+ * - `payment_mode`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+ * ask for in advance is due by a date, by transfer if the hotel has an IBAN. `link`: the same, with a payment link by mail.
  * `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
  * - `portal`: The portal that has sold the stay, whose price is the `agreed_price`. The reservation then has no compulsory charges and no
  * deposit, and the guest gets no confirmation. Not with `card`, `link`, an option, a day use or a block. It can
@@ -4021,7 +4327,7 @@ export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link' | 'deposit';
 export type DeskReservationCreate = {
     agreed_price?: Money;
     /**
-     * The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+     * The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
      */
     cancellation_policy?: string;
     /**
@@ -4030,12 +4336,12 @@ export type DeskReservationCreate = {
      */
     company_id?: string;
     /**
-     * Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+     * Whether the guests leave on the day of their arrival. The offer is for that night, and `payment_mode` is `at_hotel`. The price is an
      * incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
      */
     day_use?: boolean;
     /**
-     * The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+     * The last day to pay the deposit, from today to the check-in date. By default after the hotel's `transfer_days`.
      */
     deposit_due_on?: string;
     /**
@@ -4059,23 +4365,23 @@ export type DeskReservationCreate = {
      */
     lost_reservation_id?: string;
     /**
-     * The sealed offer. Required without `stays`.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
      */
     offer?: string;
     /**
      * Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
-     * offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+     * offer, and accepts it as `payment_mode` says. A reservation for 0 is confirmed all the same.
      */
     option_until?: string;
     /**
      * Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
      */
     override_reason?: string;
-    payment?: DeskPaymentPlace;
+    payment_mode?: PaymentMode;
     /**
-     * The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+     * The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
      */
-    payment_terms?: string;
+    payment_terms_name?: string;
     portal?: ReservationPortalCreate;
     /**
      * The hotel's own reference.
@@ -4091,7 +4397,7 @@ export type DeskReservationCreate = {
      */
     room_id?: string;
     /**
-     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     stays?: Array<StayCreate>;
 };
@@ -4113,7 +4419,7 @@ export type Destination = {
      */
     hotel_count?: number;
     /**
-     * The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+     * The id. Pass that of a city or a region as `city` to `GET /v1/search/hotels`.
      */
     id: string;
     kind: DestinationKind;
@@ -4156,11 +4462,12 @@ export type DestinationPage = {
 
 /**
  * A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
- *
- * - `amount`: The disputed amount.
  */
 export type Dispute = {
-    amount: Money;
+    /**
+     * The disputed amount, in minor units.
+     */
+    amount: number;
     /**
      * The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …
      */
@@ -4169,6 +4476,10 @@ export type Dispute = {
      * When it was opened.
      */
     created_at: string;
+    /**
+     * The currency code (ISO 4217), such as `EUR`.
+     */
+    currency: string;
     /**
      * Whether the bank has taken the amount from the hotel's balance.
      */
@@ -4198,7 +4509,7 @@ export type DisputeDecision = {
 };
 
 /**
- * How the bank has decided a dispute.
+ * How the bank has decided a dispute: if it is `won`, the hotel keeps the money; if it is `lost`, the cardholder does.
  */
 export type DisputeOutcome = 'won' | 'lost';
 
@@ -4226,11 +4537,11 @@ export type DocumentCreate = {
 /**
  * A new email address.
  */
-export type EmailUpdate = {
+export type EmailChange = {
     /**
      * The new email address
      */
-    new: string;
+    email: string;
     /**
      * The current password
      */
@@ -4280,7 +4591,7 @@ export type Enquiry = {
      */
     expires_at: string;
     /**
-     * The property.
+     * The hotel.
      */
     hotel_id: string;
     /**
@@ -4392,33 +4703,304 @@ export type EnquiryPage = {
 };
 
 /**
- * An event.
- *
- * - `data`: The object.
+ * An event. More types will be added: ignore any that you do not recognise.
  */
-export type Event = {
+export type Event = ReservationCreatedEvent | ReservationConfirmedEvent | ReservationCancelledEvent | ReservationExpiredEvent | ReservationCheckedInEvent | ReservationCheckedOutEvent | ReservationNoShowEvent | ReservationUpdatedEvent | PaymentCreatedEvent | PaymentRequiresActionEvent | PaymentSucceededEvent | PaymentFailedEvent | RefundCreatedEvent | RefundSucceededEvent | RefundFailedEvent | AvailabilityUpdatedEvent | RatesUpdatedEvent | HotelCreatedEvent | HotelUpdatedEvent | UserCreatedEvent | UserUpdatedEvent | UserDeletedEvent | WebhookEndpointTestEvent | FeedGapEvent | PaymentUpdatedEvent | FolioLinesPostedEvent | InvoiceCreatedEvent | InvoiceUpdatedEvent | RoomCreatedEvent | RoomUpdatedEvent | RoomDeletedEvent | GuestCreatedEvent | GuestUpdatedEvent | GuestMergedEvent | GuestDeletedEvent | BlockCreatedEvent | BlockUpdatedEvent | BlockReleasedEvent | CompanyCreatedEvent | CompanyUpdatedEvent | CompanyPaymentCreatedEvent | CompanyPaymentUpdatedEvent | StayCheckedInEvent | StayCheckedOutEvent | StayNoShowEvent | StayCancelledEvent | StayUpdatedEvent | PaymentDisputedEvent | PaymentDisputeUpdatedEvent | PaymentDisputeWonEvent | PaymentDisputeLostEvent | BusinessDayClosedEvent | SaleCreatedEvent | SaleReversedEvent | UnknownEvent;
+
+/**
+ * The rooms of a type that can be sold.
+ */
+export type EventAvailability = {
     /**
-     * When it happened.
+     * The hotel.
      */
-    created_at: string;
-    data: EventData;
+    hotel_id: string;
     /**
-     * `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
+     * Unique among all objects of this server, and the same in each event of the object.
      */
     id: string;
     /**
-     * The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
+     * Consecutive nights that include those which have changed.
      */
-    type: string;
+    nights: Array<EventAvailabilityNight>;
+    /**
+     * The kind of object.
+     */
+    object: 'availability';
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
 };
 
 /**
- * The data of an event.
- *
- * - `object`: The object after the event.
+ * The rooms that can be sold on a night.
  */
-export type EventData = {
-    object: EventObject;
+export type EventAvailabilityNight = {
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The number of rooms; 0 while the night is not sold.
+     */
+    rooms_left: number;
+};
+
+/**
+ * A block, without its name, its code and its rooms.
+ */
+export type EventBlock = {
+    /**
+     * The first check-in date.
+     */
+    check_in: string;
+    /**
+     * The last check-out date.
+     */
+    check_out: string;
+    /**
+     * The last day on which it keeps its rooms.
+     */
+    cut_off: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'block';
+    /**
+     * The status.
+     */
+    status: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
+    /**
+     * The version, as in its `ETag`.
+     */
+    version: number;
+};
+
+/**
+ * A closed day of the books.
+ */
+export type EventBusinessDay = {
+    /**
+     * Its date.
+     */
+    date: string;
+    /**
+     * The number of its entries in the journal.
+     */
+    entry_count: number;
+    /**
+     * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+     */
+    hash: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'business_day';
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * A company, without its details.
+ */
+export type EventCompany = {
+    /**
+     * Whether it can get new reservations.
+     */
+    active: boolean;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'company';
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * The version, as in its `ETag`.
+     */
+    version: number;
+};
+
+/**
+ * A company's payment, refund or write-off, or the reversal of one.
+ *
+ * - `credit`: The part that settles no invoice.
+ */
+export type EventCompanyPayment = {
+    /**
+     * In minor units, and positive.
+     */
+    amount: number;
+    /**
+     * The company.
+     */
+    company_id: string;
+    credit: Money;
+    /**
+     * The currency of `amount`.
+     */
+    currency: string;
+    /**
+     * Its number in the company's account.
+     */
+    entry_number: number;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The invoices that it settles.
+     */
+    invoice_ids: Array<string>;
+    /**
+     * The kind of entry.
+     */
+    kind: string;
+    /**
+     * The kind of object.
+     */
+    object: 'company_payment';
+    /**
+     * How it was paid; absent if no money has moved.
+     */
+    payment_method?: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
+};
+
+/**
+ * Consecutive nights of a stay in one room.
+ */
+export type EventDoor = {
+    /**
+     * From when it should no longer open.
+     */
+    closes_at: string;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * From when the door should open for the stay.
+     */
+    opens_at: string;
+    /**
+     * The room.
+     */
+    room_id: string;
+    /**
+     * The number on the door.
+     */
+    room_number: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
+};
+
+/**
+ * A gap in the feed.
+ */
+export type EventFeed = {
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * Events between this time and this event may be missing. If it is absent, any earlier event may be.
+     */
+    missing_since?: string;
+    /**
+     * The kind of object.
+     */
+    object: 'feed';
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * The folio of a reservation, with its new lines.
+ *
+ * - `balance`: The sum of all lines that no company pays.
+ */
+export type EventFolio = {
+    balance: Balance;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The new lines, in the currency of `balance`.
+     */
+    lines: Array<EventFolioLine>;
+    /**
+     * The kind of object.
+     */
+    object: 'folio';
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
 };
 
 /**
@@ -4440,26 +5022,26 @@ export type EventFolioLine = {
      */
     kind: string;
     /**
-     * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+     * Counts the lines of the folio, from 1.
      */
-    moved_from?: number;
+    line_number: number;
+    /**
+     * Of the reversal and the copy by which a charge has moved to another payer: the charge's first line.
+     */
+    moved_from_line_number?: number;
     /**
      * `amount` without its taxes.
      */
     net_amount: number;
-    /**
-     * Counts the lines of the folio, from 1.
-     */
-    number: number;
     payer: Payer;
     /**
      * The payment, of a payment or a refund.
      */
     payment_id?: string;
     /**
-     * The number of the line that this one reverses.
+     * The line that this one reverses.
      */
-    reverses?: number;
+    reverses_line_number?: number;
     /**
      * The stay that it is for; absent if it is for the whole booking.
      */
@@ -4467,255 +5049,131 @@ export type EventFolioLine = {
 };
 
 /**
- * A night of `availability` or `rates`.
+ * The record of a guest, without its details.
  */
-export type EventNight = {
-    /**
-     * No arrival on this day. Only of `rates`.
-     */
-    closed_to_arrival?: boolean;
-    /**
-     * No departure on this day. Only of `rates`.
-     */
-    closed_to_departure?: boolean;
-    /**
-     * The date on which the night begins.
-     */
-    date: string;
-    /**
-     * The minimum stay of guests who arrive on this day, in nights. Only of `rates`.
-     */
-    min_stay?: number;
-    /**
-     * The prices of a room by rate plan. Only of `rates`.
-     */
-    prices?: Array<EventPrice>;
-    /**
-     * The further restrictions of single rate plans. Only of `rates`, and absent if there are none.
-     */
-    rate_plan_restrictions?: Array<RatePlanRestriction>;
-    /**
-     * The number of rooms that can be sold; 0 while the night is not sold. Only of `availability`.
-     */
-    rooms_left?: number;
-};
-
-/**
- * The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
- * personal data of guests. Which members are present depends on `object`.
- *
- * - `amount`: The amount of a payment, a refund or a sale.
- * - `balance`: The balance of a reservation or a folio.
- * - `credit`: The part of a `company_payment` that settles no invoice.
- * - `open`: The part of an invoice that is still to be paid.
- * - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
- * - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
- * - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
- * - `total`: The total price of a reservation, or the total of an invoice.
- */
-export type EventObject = {
-    /**
-     * Whether a hotel can be booked, or a company can get new reservations.
-     */
-    active?: boolean;
-    amount?: Money;
-    balance?: Balance;
-    /**
-     * The bank's id of a payment by card.
-     */
-    bank_reference?: string;
-    /**
-     * Of a credit note: the invoice that it cancels.
-     */
-    cancels_id?: string;
-    /**
-     * The check-in date of a reservation or a stay, or the first of a block.
-     */
-    check_in?: string;
-    /**
-     * The check-out date of a reservation or a stay, or the last of a block.
-     */
-    check_out?: string;
-    /**
-     * The company of an invoice or of a `company_payment`.
-     */
-    company_id?: string;
-    /**
-     * The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
-     */
-    condition?: string;
-    /**
-     * When the resource was created.
-     */
-    created_at?: string;
-    credit?: Money;
-    /**
-     * Of an invoice: the credit note that has cancelled it.
-     */
-    credit_note_id?: string;
-    /**
-     * The currency of the prices of `rates`.
-     */
-    currency?: string;
-    /**
-     * The last day on which a block keeps its rooms.
-     */
-    cut_off?: string;
-    /**
-     * The date of a `business_day`.
-     */
-    date?: string;
-    /**
-     * The date by which an invoice is to be paid.
-     */
-    due_on?: string;
-    /**
-     * The number of its entries in the journal.
-     */
-    entry_count?: number;
-    /**
-     * The number of a `company_payment` in the company's account.
-     */
-    entry_number?: number;
-    /**
-     * Why a payment failed: the `code` of its `failure`.
-     */
-    failure_code?: string;
-    /**
-     * The numbers of an invoice's charges on the folio.
-     */
-    folio_lines?: Array<number>;
-    /**
-     * The number of guests of a reservation.
-     */
-    guests?: number;
-    /**
-     * SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
-     */
-    hash?: string;
-    /**
-     * When the hold of a reservation ends; only while held.
-     */
-    hold_expires_at?: string;
+export type EventGuest = {
     /**
      * The hotel.
      */
-    hotel_id?: string;
+    hotel_id: string;
     /**
-     * The id of the resource; absent for `folio`, `company_payment`, `sale`, `business_day`, `availability`, `rates` and `feed`.
+     * Unique among all objects of this server, and the same in each event of the object.
      */
-    id?: string;
-    /**
-     * The invoice that a payment was recorded for.
-     */
-    invoice_id?: string;
-    /**
-     * The invoices that a `company_payment` settles.
-     */
-    invoice_ids?: Array<string>;
-    /**
-     * The date of an invoice.
-     */
-    issued_on?: string;
-    /**
-     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund`, `refund_reversal`,
-     * `write_off`, `write_off_reversal`, `settlement` or `settlement_reversal`.
-     */
-    kind?: string;
-    /**
-     * The new lines of a folio, in the currency of its `balance`.
-     */
-    lines?: Array<EventFolioLine>;
+    id: string;
     /**
      * Of a guest who was a duplicate: the guest who stays.
      */
     merged_into_id?: string;
     /**
-     * How a payment is made.
+     * The kind of object.
      */
-    method?: string;
+    object: 'guest';
     /**
-     * Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+     * Whether it is a test: as the event's `test`.
      */
-    missing_since?: string;
+    test: boolean;
     /**
-     * The nights of `availability` and `rates`.
+     * The version, as in its `ETag`.
      */
-    nights?: Array<EventNight>;
+    version: number;
+};
+
+/**
+ * A hotel, without its details.
+ */
+export type EventHotel = {
     /**
-     * The number of an invoice or a room.
+     * Whether it can be booked.
      */
-    number?: string;
+    active: boolean;
     /**
-     * The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-     * `company`, `company_payment`, `sale`, `business_day`, `webhook_endpoint` or `feed`.
+     * Unique among all objects of this server, and the same in each event of the object.
      */
-    object: string;
-    open?: Money;
+    id: string;
     /**
-     * The periods in which a room is out of order.
+     * The kind of object.
      */
-    outages?: Array<EventOutage>;
-    paid?: Money;
+    object: 'hotel';
     /**
-     * The payment of a refund; of a reservation the open payment, or the one that succeeded.
+     * The owner's reference.
      */
-    payment_id?: string;
-    payment_requested?: Money;
+    reference: string;
     /**
-     * The rate plan of a reservation.
+     * Whether it is a test: as the event's `test`.
      */
-    rate_plan_id?: string;
+    test: boolean;
     /**
-     * The owner's reference of a hotel, or the booker's of a reservation.
+     * The version, as in its `ETag`.
      */
-    reference?: string;
-    refunded?: Money;
+    version: number;
+};
+
+/**
+ * An invoice or a credit note, without its buyer and its lines.
+ *
+ * - `open`: The part that is still to be paid.
+ * - `paid`: The part that was paid when it was issued.
+ */
+export type EventInvoice = {
     /**
-     * The reservation of a stay, folio, invoice, payment or refund.
+     * Of a credit note: the invoice that it cancels.
+     */
+    cancels_id?: string;
+    /**
+     * The company whose account it is for.
+     */
+    company_id?: string;
+    /**
+     * Of an invoice: the credit note that has cancelled it.
+     */
+    credit_note_id?: string;
+    /**
+     * The date by which it is to be paid.
+     */
+    due_on: string;
+    /**
+     * The numbers of its charges on the folio.
+     */
+    folio_line_numbers: Array<number>;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * Its date.
+     */
+    issued_on: string;
+    /**
+     * An invoice, or the credit note that cancels one.
+     */
+    kind: string;
+    /**
+     * Its number.
+     */
+    number: string;
+    /**
+     * The kind of object.
+     */
+    object: 'invoice';
+    open: Money;
+    paid: Money;
+    /**
+     * The reservation, unless it is for a company's account.
      */
     reservation_id?: string;
     /**
-     * Of a stay: the numbered room that its guests are in, or have just left.
+     * Whether it is a test: as the event's `test`.
      */
-    room_id?: string;
+    test: boolean;
+    total: Money;
     /**
-     * The number of that room.
+     * When it was last changed.
      */
-    room_number?: string;
-    /**
-     * The room type.
-     */
-    room_type_id?: string;
-    /**
-     * The type of each room of a reservation; absent if all are of `room_type_id`.
-     */
-    room_type_ids?: Array<string>;
-    /**
-     * The number of rooms of a reservation.
-     */
-    rooms?: number;
-    /**
-     * The number of a `sale`.
-     */
-    sale_number?: number;
-    /**
-     * The status of a reservation, stay, block, payment or refund.
-     */
-    status?: string;
-    /**
-     * The rooms of a reservation.
-     */
-    stays?: Array<EventStay>;
-    total?: Money;
-    /**
-     * When a reservation, an invoice or a room was last changed.
-     */
-    updated_at?: string;
-    /**
-     * The version of the resource, as in its `ETag`; for a stay, that of its reservation.
-     */
-    version?: number;
+    updated_at: string;
 };
 
 /**
@@ -4751,6 +5209,71 @@ export type EventPage = {
 };
 
 /**
+ * A payment.
+ *
+ * - `refunded`: The refunded amount; absent if nothing was refunded.
+ */
+export type EventPayment = {
+    /**
+     * In minor units; absent until it is known.
+     */
+    amount?: number;
+    /**
+     * The bank's id of a payment by card.
+     */
+    bank_reference?: string;
+    /**
+     * When it was created.
+     */
+    created_at: string;
+    /**
+     * The currency of `amount`.
+     */
+    currency?: string;
+    /**
+     * Why it failed: the `code` of its `failure`.
+     */
+    failure_code?: string;
+    /**
+     * The hotel; absent until the amount is known.
+     */
+    hotel_id?: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The invoice that it was recorded for.
+     */
+    invoice_id?: string;
+    /**
+     * The kind of object.
+     */
+    object: 'payment';
+    /**
+     * How it is made.
+     */
+    payment_method: string;
+    refunded?: Money;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The status.
+     */
+    status: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * The version, as in its `ETag`.
+     */
+    version: number;
+};
+
+/**
  * The price of a room for a night.
  */
 export type EventPrice = {
@@ -4765,7 +5288,296 @@ export type EventPrice = {
 };
 
 /**
- * One room of a reservation, without its guests.
+ * The prices and restrictions of a room type.
+ */
+export type EventRates = {
+    /**
+     * The currency of the prices.
+     */
+    currency: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * Consecutive nights that include those which have changed.
+     */
+    nights: Array<EventRatesNight>;
+    /**
+     * The kind of object.
+     */
+    object: 'rates';
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * The prices and restrictions of a night.
+ */
+export type EventRatesNight = {
+    /**
+     * No arrival on this day.
+     */
+    closed_to_arrival: boolean;
+    /**
+     * No departure on this day.
+     */
+    closed_to_departure: boolean;
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The minimum stay of guests who arrive on this day, in nights.
+     */
+    min_stay: number;
+    /**
+     * The prices of a room by rate plan.
+     */
+    prices: Array<EventPrice>;
+    /**
+     * The further restrictions of single rate plans; absent if there are none.
+     */
+    rate_plan_restrictions?: Array<RatePlanRestriction>;
+};
+
+/**
+ * A refund.
+ */
+export type EventRefund = {
+    /**
+     * In minor units.
+     */
+    amount: number;
+    /**
+     * When it was created.
+     */
+    created_at: string;
+    /**
+     * The currency of `amount`.
+     */
+    currency: string;
+    /**
+     * The hotel.
+     */
+    hotel_id?: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'refund';
+    /**
+     * The payment.
+     */
+    payment_id: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The status.
+     */
+    status: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * A reservation, without its guests.
+ *
+ * - `balance`: The balance of its folio.
+ * - `paid`: Payments less refunds.
+ * - `payment_requested`: The amount that the guest was mailed a payment link for, while it is unpaid.
+ * - `total`: The total price.
+ */
+export type EventReservation = {
+    balance: Balance;
+    /**
+     * The date of its first night.
+     */
+    check_in: string;
+    /**
+     * The day after its last night.
+     */
+    check_out: string;
+    /**
+     * When it was created.
+     */
+    created_at: string;
+    /**
+     * The number of guests.
+     */
+    guests: number;
+    /**
+     * When its hold ends; only while held.
+     */
+    hold_expires_at?: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'reservation';
+    paid: Money;
+    /**
+     * The open payment, or the one that succeeded.
+     */
+    payment_id?: string;
+    payment_requested?: Money;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+    /**
+     * The booker's own reference.
+     */
+    reference?: string;
+    /**
+     * The room type; for different rooms, of the first.
+     */
+    room_type_id: string;
+    /**
+     * The type of each room; absent if all are of `room_type_id`.
+     */
+    room_type_ids?: Array<string>;
+    /**
+     * The number of rooms.
+     */
+    rooms: number;
+    /**
+     * The status.
+     */
+    status: string;
+    /**
+     * One for each room.
+     */
+    stays: Array<EventStayOutline>;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    total: Money;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
+    /**
+     * The version, as in its `ETag`.
+     */
+    version: number;
+};
+
+/**
+ * A numbered room.
+ */
+export type EventRoom = {
+    /**
+     * Its condition, as it was last set.
+     */
+    condition: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The number on the door.
+     */
+    number: string;
+    /**
+     * The kind of object.
+     */
+    object: 'room';
+    /**
+     * The periods in which it is out of order.
+     */
+    outages: Array<EventOutage>;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
+    /**
+     * The version, as in its `ETag`.
+     */
+    version: number;
+};
+
+/**
+ * A sale without a booking.
+ */
+export type EventSale = {
+    /**
+     * What was paid, in minor units.
+     */
+    amount: number;
+    /**
+     * The currency of `amount`.
+     */
+    currency: string;
+    /**
+     * The business date of the sale, or of its reversal.
+     */
+    date: string;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'sale';
+    /**
+     * How it was paid.
+     */
+    payment_method: string;
+    /**
+     * Its number.
+     */
+    sale_number: number;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * One room of a reservation, with its doors, and without its guests and amounts.
  */
 export type EventStay = {
     /**
@@ -4777,13 +5589,125 @@ export type EventStay = {
      */
     check_out: string;
     /**
-     * Unique within the reservation.
+     * Its rooms in the order of time. Empty once it has ended, and before the check-in unless staff has chosen its room.
+     */
+    doors: Array<EventDoor>;
+    /**
+     * The hotel.
+     */
+    hotel_id: string;
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'stay';
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The room that its guests are in on the hotel's business date, will arrive in, or have just left.
+     */
+    room_id?: string;
+    /**
+     * The number of that room.
+     */
+    room_number?: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Its own status.
+     */
+    status: string;
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+    /**
+     * The version of its reservation. The event on the day of a planned move repeats it.
+     */
+    version: number;
+};
+
+/**
+ * One room of a reservation.
+ */
+export type EventStayOutline = {
+    /**
+     * The date of its first night.
+     */
+    check_in: string;
+    /**
+     * The day after its last night; after an early departure, the day of that.
+     */
+    check_out: string;
+    /**
+     * The id of the stay.
      */
     id: string;
     /**
      * Its own status.
      */
     status: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type EventStayPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<EventStay>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * An account.
+ */
+export type EventUser = {
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'user';
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
+};
+
+/**
+ * A webhook endpoint.
+ */
+export type EventWebhookEndpoint = {
+    /**
+     * Unique among all objects of this server, and the same in each event of the object.
+     */
+    id: string;
+    /**
+     * The kind of object.
+     */
+    object: 'webhook_endpoint';
+    /**
+     * Whether it is a test: as the event's `test`.
+     */
+    test: boolean;
 };
 
 /**
@@ -4857,7 +5781,7 @@ export type ExportedEnquiry = {
      */
     email: string;
     /**
-     * The property
+     * The hotel
      */
     hotel_id: string;
     /**
@@ -4902,7 +5826,7 @@ export type ExportedGuest = {
      */
     created_at: string;
     /**
-     * The property
+     * The hotel
      */
     hotel_id: string;
     /**
@@ -4912,7 +5836,7 @@ export type ExportedGuest = {
     /**
      * Notes of the hotel's staff
      */
-    notes: Array<string>;
+    note_texts: Array<string>;
     /**
      * Other names, addresses and phone numbers with which the guest has booked
      */
@@ -4925,7 +5849,7 @@ export type ExportedGuest = {
 export type ExportedMessage = {
     channel_message: ChannelMessage;
     /**
-     * The property
+     * The hotel
      */
     hotel_id: string;
     /**
@@ -4938,7 +5862,10 @@ export type ExportedMessage = {
  * A payment in an export.
  */
 export type ExportedPayment = {
-    amount?: Money;
+    /**
+     * In minor units
+     */
+    amount?: number;
     /**
      * The bank's id of a payment by card
      */
@@ -4947,6 +5874,10 @@ export type ExportedPayment = {
      * When it was started
      */
     created_at: string;
+    /**
+     * The currency of the amount and the refunds
+     */
+    currency?: string;
     /**
      * The guest's address at the time
      */
@@ -4960,29 +5891,29 @@ export type ExportedPayment = {
      */
     invoice_id?: string;
     /**
-     * How it was paid
-     */
-    method: string;
-    /**
-     * The masked card, or the method at the hotel
-     */
-    method_name?: string;
-    /**
      * The guest's name on the receipt
      */
     name: string;
     /**
      * The words of staff about its refunds
      */
-    notes: Array<string>;
+    note_texts: Array<string>;
+    /**
+     * How it was paid
+     */
+    payment_method: string;
+    /**
+     * The masked card, or the method at the hotel
+     */
+    payment_method_name?: string;
     /**
      * Present if the payment has succeeded
      */
     receipt_number?: string;
     /**
-     * The amounts of its refunds
+     * The amounts of its refunds, in minor units
      */
-    refunds: Array<Money>;
+    refund_amounts: Array<number>;
     /**
      * `rsv_…`
      */
@@ -5032,7 +5963,7 @@ export type ExportedReservation = {
      * The guest's earlier addresses
      */
     former_emails: Array<string>;
-    guest: Guest;
+    guest: ReservationGuest;
     /**
      * The number of people, with the children
      */
@@ -5057,7 +5988,7 @@ export type ExportedReservation = {
     /**
      * Notes of the hotel's staff
      */
-    notes: Array<string>;
+    note_texts: Array<string>;
     /**
      * All its other personal texts, such as the descriptions of charges
      */
@@ -5169,15 +6100,15 @@ export type ExternalAmountCorrect = {
 /**
  * An amount of a reservation from a portal or a former system: the `fee` for the portal's rooms that were given up, the amount that it has
  * `collected`, its `commission`, the money that was `paid` at the channel manager or `paid_before` in a former system, or the part of that
- * which the property has paid back.
+ * which the hotel has paid back.
  */
-export type ExternalAmountKind = 'collected' | 'fee' | 'commission' | 'paid_before' | 'paid_back_in_cash' | 'paid_back_by_transfer' | 'paid';
+export type ExternalAmountKind = 'fee' | 'collected' | 'commission' | 'paid_before' | 'paid_back_in_cash' | 'paid_back_by_transfer' | 'paid';
 
 /**
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
- * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ * - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
  */
 export type Extra = {
     /**
@@ -5198,7 +6129,7 @@ export type Extra = {
      */
     max_quantity?: number;
     /**
-     * The name that guests see; unique within the property.
+     * The name that guests see; unique within the hotel.
      */
     name: string;
     per: ExtraUnit;
@@ -5218,7 +6149,7 @@ export type ExtraChoice = {
      */
     extra_id: string;
     /**
-     * The number of items or persons. Absent: one item, or all guests aged 2 and over.
+     * The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
      */
     quantity?: number;
 };
@@ -5227,7 +6158,7 @@ export type ExtraChoice = {
  * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
- * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ * - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
  */
 export type ExtraCreate = {
     /**
@@ -5248,7 +6179,7 @@ export type ExtraCreate = {
      */
     max_quantity?: number;
     /**
-     * The name that guests see; unique within the property.
+     * The name that guests see; unique within the hotel.
      */
     name: string;
     per: ExtraUnit;
@@ -5278,14 +6209,14 @@ export type ExtraPage = {
 };
 
 /**
- * The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+ * The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
  * have it. Responses have all members.
  *
  * - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
  */
 export type ExtraTax = {
     /**
-     * The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+     * The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
      */
     id?: string;
     /**
@@ -5304,14 +6235,14 @@ export type ExtraTax = {
 };
 
 /**
- * The tax on an extra. Choose one of the property's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
+ * The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
  * have it. Responses have all members.
  *
  * - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
  */
 export type ExtraTaxOrNull = {
     /**
-     * The id of one of the property's `taxes`. It is ignored if the other members describe another tax.
+     * The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
      */
     id?: string;
     /**
@@ -5338,7 +6269,7 @@ export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night' | (string &
  * Changes. Absent members are unchanged.
  *
  * - `per`: The unit.
- * - `tax`: Its only tax: one of the property's `taxes`, whose changes it follows.
+ * - `tax`: Its only tax: one of the hotel's `taxes`, whose changes it follows.
  */
 export type ExtraUpdate = {
     /**
@@ -5355,7 +6286,7 @@ export type ExtraUpdate = {
      */
     max_quantity?: number | null;
     /**
-     * The name that guests see; unique within the property.
+     * The name that guests see; unique within the hotel.
      */
     name?: string;
     per?: ExtraUnit;
@@ -5364,6 +6295,36 @@ export type ExtraUpdate = {
      */
     room_type_names?: Array<string>;
     tax?: ExtraTaxOrNull;
+};
+
+/**
+ * The object after the event.
+ */
+export type FeedEventData = {
+    object: EventFeed;
+};
+
+/**
+ * The server has lost data, as in a restore. Read the objects that you follow again.
+ */
+export type FeedGapEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: FeedEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'feed.gap';
 };
 
 /**
@@ -5387,13 +6348,15 @@ export type FieldProblem = {
 /**
  * A difference between the bank, payments and reservations.
  *
- * - `amount`: The captured amount, if the payment is known.
  * - `kind`: The kind of difference.
  * - `outcome`: How it ended; absent while it is open.
  * - `refunded`: The part of it that is refunded, or being refunded.
  */
 export type Finding = {
-    amount?: Money;
+    /**
+     * The captured amount in minor units, if the payment is known.
+     */
+    amount?: number;
     /**
      * The number by which the guest knows the booking.
      */
@@ -5406,6 +6369,10 @@ export type Finding = {
      * The day of departure.
      */
     check_out?: string;
+    /**
+     * The currency of `amount` (ISO 4217), such as `EUR`.
+     */
+    currency?: string;
     /**
      * When it ended. It is listed for another 30 days.
      */
@@ -5539,7 +6506,7 @@ export type Folio = {
     balance: Balance;
     due_on_account: Balance;
     /**
-     * In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+     * In the order of their posting. Lines are only appended: a correction is a line that reverses another.
      */
     lines: Array<FolioLine>;
     /**
@@ -5547,6 +6514,78 @@ export type Folio = {
      */
     payers: Array<FolioPayer>;
     routing: FolioRouting;
+};
+
+/**
+ * A discount of an `amount` or a `percent`.
+ *
+ * - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+ */
+export type FolioDiscountCreate = {
+    /**
+     * In minor units, and at most the rest of its lines.
+     */
+    amount?: number;
+    /**
+     * Standing charges of one payer. By default one payer's nights with their percentage tourist taxes, or their fees if they have no
+     * nights. Among several payers that is the booker, unless `payer` names another.
+     */
+    line_numbers?: Array<number>;
+    payer?: Payer;
+    /**
+     * In place of `amount`: a percentage of its lines after earlier discounts.
+     */
+    percent?: number;
+    /**
+     * Only staff reads it, and it is erased with the guest.
+     */
+    reason?: string;
+    /**
+     * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+     * the response is the first line: also after its reversal, and after the guest has left.
+     */
+    reference?: string;
+    /**
+     * The stay that it is for. By default the only one, or else the whole booking.
+     */
+    stay_id?: string;
+};
+
+/**
+ * The object after the event.
+ */
+export type FolioEventData = {
+    object: EventFolio;
+};
+
+/**
+ * An extra or an article to post.
+ *
+ * - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+ */
+export type FolioExtraCreate = {
+    /**
+     * In place of a `quantity`, for an article that is a `liability`, such as a tip: its amount in minor units.
+     */
+    amount?: number;
+    /**
+     * One of the hotel's extras or articles, at its present price and with its tax.
+     */
+    extra_id: string;
+    payer?: Payer;
+    /**
+     * How many of it.
+     */
+    quantity?: number;
+    /**
+     * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+     * the response is the first line: also after its reversal, and after the guest has left.
+     */
+    reference?: string;
+    /**
+     * The stay that it is for. By default the only one, or else the whole booking.
+     */
+    stay_id?: string;
 };
 
 /**
@@ -5565,7 +6604,7 @@ export type FolioLine = {
      */
     amount: number;
     /**
-     * The currency of its amounts. Only in the list of a property's lines.
+     * The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
      */
     currency?: string;
     /**
@@ -5583,17 +6622,17 @@ export type FolioLine = {
     kind: FolioLineKind;
     liability?: Liability;
     /**
+     * Counts the lines, from 1.
+     */
+    line_number: number;
+    /**
      * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
      */
-    moved_from?: number;
+    moved_from_line_number?: number;
     /**
      * `amount` without its taxes.
      */
     net_amount: number;
-    /**
-     * Counts the lines, from 1.
-     */
-    number: number;
     /**
      * Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
      */
@@ -5608,7 +6647,7 @@ export type FolioLine = {
      */
     posted_at: string;
     /**
-     * Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a property's lines.
+     * Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a hotel's lines.
      */
     reason?: string;
     /**
@@ -5623,19 +6662,19 @@ export type FolioLine = {
      * Of the reversal and the new line by which a discount has followed a change of its charges, or a write-off has shrunk: the number
      * of its first line. A share follows in the same way, and its positive line always has this number.
      */
-    replaces?: number;
+    replaces_line_number?: number;
     /**
-     * The reservation. Only in the list of a property's lines.
+     * The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
      */
     reservation_id?: string;
     /**
      * The number of the line that this one reverses.
      */
-    reverses?: number;
+    reverses_line_number?: number;
     /**
      * Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
      */
-    split_from?: number;
+    split_from_line_number?: number;
     /**
      * The stay that it is for; absent if it is for the whole booking.
      */
@@ -5648,52 +6687,20 @@ export type FolioLine = {
 };
 
 /**
- * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount` or a
- * `discount_percent`; or a waiver of tourist tax with `exempt_persons` and `reason`.
+ * A charge that is not on the price list.
  *
- * - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
+ * - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
  */
 export type FolioLineCreate = {
     /**
-     * With its tax, in minor units. With `extra_id`, only for an article that is a `liability`, such as a tip.
+     * With its tax, in minor units.
      */
-    amount?: number;
+    amount: number;
     /**
      * The text on the folio and on receipts.
      */
-    description?: string;
-    /**
-     * An amount to take off `lines`, in minor units and at most their rest. It lowers them and their taxes in proportion, follows them
-     * to another payer, and lapses with them. If it was paid, the balance becomes negative until staff refunds it.
-     */
-    discount?: number;
-    /**
-     * Instead of `discount`: a percentage of `lines` after earlier discounts.
-     */
-    discount_percent?: number;
-    /**
-     * So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
-     * again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
-     */
-    exempt_persons?: number;
-    /**
-     * One of the property's extras or articles, at its present price and with its tax.
-     */
-    extra_id?: string;
-    /**
-     * For a discount: the numbers of standing charges of one payer. By default one payer's nights with their percentage tourist taxes,
-     * or their fees if they have no nights. Among several payers that is the booker, unless `payer` names another.
-     */
-    lines?: Array<number>;
+    description: string;
     payer?: Payer;
-    /**
-     * How many of the extra; 1 by default.
-     */
-    quantity?: number;
-    /**
-     * Why a discount is given, or the guests are exempt. Only staff reads it, and it is erased with the guest.
-     */
-    reason?: string;
     /**
      * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
      * the response is the first line: also after its reversal, and after the guest has left.
@@ -5704,10 +6711,10 @@ export type FolioLineCreate = {
      */
     stay_id?: string;
     /**
-     * The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the property's `taxes`; one
+     * The rate of the tax in `amount`; 0 for none. Otherwise it must be that of a VAT or sales tax in the hotel's `taxes`; one
      * that is due on no night has `"applies_to": "other"`.
      */
-    tax_percent?: number;
+    tax_percent: number;
 };
 
 /**
@@ -5734,16 +6741,6 @@ export type FolioLinePage = {
 };
 
 /**
- * Why a line is reversed.
- */
-export type FolioLineReverse = {
-    /**
-     * Only staff reads it, and it is erased with the guest.
-     */
-    reason?: string;
-};
-
-/**
  * The part to split off a charge.
  *
  * - `payer`: The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
@@ -5763,10 +6760,33 @@ export type FolioLineSplit = {
  */
 export type FolioLinesMove = {
     /**
-     * Their numbers. A charge that has moved before can be named by any number that it has had.
+     * A charge that has moved before can be named by any number that it has had.
      */
-    lines: Array<number>;
+    line_numbers: Array<number>;
     payer: Payer;
+};
+
+/**
+ * One change of a reservation added lines to its folio.
+ */
+export type FolioLinesPostedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: FolioEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'folio.lines_posted';
 };
 
 /**
@@ -5790,7 +6810,7 @@ export type FolioReduction = {
     /**
      * The number of the charge's line.
      */
-    number: number;
+    line_number: number;
 };
 
 /**
@@ -5800,12 +6820,12 @@ export type FolioReduction = {
  * - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
  */
 export type FolioRouting = {
-    other_charges: Payer;
-    room_charges: Payer;
+    other_charges: RoutingPayer;
+    room_charges: RoutingPayer;
 };
 
 /**
- * The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+ * The payers of new charges.
  *
  * - `other_charges`: Chosen extras, incidentals, and taxes that are paid at the hotel.
  * - `room_charges`: Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
@@ -5815,8 +6835,8 @@ export type FolioRoutingCreate = {
      * Whether the charges that are on no valid invoice move to these payers too.
      */
     move_lines?: boolean;
-    other_charges: Payer;
-    room_charges: Payer;
+    other_charges: RoutingPayer;
+    room_charges: RoutingPayer;
 };
 
 /**
@@ -5840,6 +6860,32 @@ export type FolioTax = {
      * The amount on which `percent` is due, in minor units.
      */
     taxable_amount?: number;
+};
+
+/**
+ * An exemption from tourist tax.
+ *
+ * - `payer`: By default that of the folio's `routing`; for a discount, that of its lines. Naming one needs `billing:write`.
+ */
+export type FolioTaxWaiverCreate = {
+    /**
+     * So many guests of the stay owe no tourist tax, with those of earlier waivers.
+     */
+    exempt_persons?: number;
+    payer?: Payer;
+    /**
+     * Why they are exempt. Only staff reads it, and it is erased with the guest.
+     */
+    reason: string;
+    /**
+     * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+     * the response is the first line: also after its reversal, and after the guest has left.
+     */
+    reference?: string;
+    /**
+     * The stay that it is for. By default the only one, or else the whole booking.
+     */
+    stay_id?: string;
 };
 
 /**
@@ -5919,7 +6965,7 @@ export type GroupRecover = {
 export type GroupState = 'healthy' | 'degraded' | 'unavailable' | (string & {});
 
 /**
- * The guest of a reservation.
+ * The guest of a new reservation.
  */
 export type Guest = {
     /**
@@ -5942,13 +6988,82 @@ export type Guest = {
 };
 
 /**
+ * The record of a guest was added.
+ */
+export type GuestCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: GuestEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'guest.created';
+};
+
+/**
+ * The record of a guest was erased, or its only reservation has another guest now.
+ */
+export type GuestDeletedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: GuestEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'guest.deleted';
+};
+
+/**
+ * The object after the event.
+ */
+export type GuestEventData = {
+    object: EventGuest;
+};
+
+/**
  * A guest in a list.
  */
 export type GuestItem = {
     /**
+     * Street and number.
+     */
+    address?: string;
+    /**
      * With `in_register`: the date of birth, if the register has it.
      */
     born_on?: string;
+    /**
+     * The city, town or village.
+     */
+    city?: string;
+    /**
+     * The country of residence (ISO 3166-1 alpha-2).
+     */
+    country?: string;
+    /**
+     * With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your copy.
+     */
+    deleted?: boolean;
     /**
      * The email address.
      */
@@ -5958,17 +7073,33 @@ export type GuestItem = {
      */
     id: string;
     /**
-     * The full name.
+     * The guest's language (such as `de` or `pt-PT`).
      */
-    name: string;
+    language?: string;
+    /**
+     * With `deleted`: the record that it was merged into.
+     */
+    merged_into_id?: string;
+    /**
+     * The full name. Absent only if the record is `deleted`.
+     */
+    name?: string;
     /**
      * The phone number.
      */
     phone?: string;
     /**
+     * The postcode.
+     */
+    postcode?: string;
+    /**
      * With `in_register`: the reservation of the person's latest stay.
      */
     reservation_id?: string;
+    /**
+     * When the record was last changed, or deleted. Absent with `in_register`.
+     */
+    updated_at?: string;
 };
 
 /**
@@ -5997,6 +7128,29 @@ export type GuestMerge = {
      * The record that ends.
      */
     duplicate_id: string;
+};
+
+/**
+ * The record of a guest was a duplicate, and is now a part of another one.
+ */
+export type GuestMergedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: GuestEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'guest.merged';
 };
 
 /**
@@ -6040,7 +7194,7 @@ export type GuestNotePage = {
 };
 
 /**
- * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+ * A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
  */
 export type GuestRecord = {
     /**
@@ -6079,10 +7233,14 @@ export type GuestRecord = {
      * The postcode.
      */
     postcode?: string;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
 };
 
 /**
- * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+ * A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
  */
 export type GuestRecordCreate = {
     /**
@@ -6158,13 +7316,13 @@ export type GuestRecordUpdate = {
 };
 
 /**
- * Changes to the guest's details. Absent fields are unchanged.
+ * Changes to the guest's details. Absent members are unchanged.
  */
 export type GuestUpdate = {
     /**
-     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     * The country of residence (ISO 3166-1 alpha-2), for statistics; null removes it.
      */
-    country?: string;
+    country?: string | null;
     /**
      * The mail address.
      */
@@ -6184,6 +7342,104 @@ export type GuestUpdate = {
 };
 
 /**
+ * A guest's details or notes changed, or a duplicate was merged into the record.
+ */
+export type GuestUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: GuestEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'guest.updated';
+};
+
+/**
+ * The guests of one stay on one night.
+ *
+ * - `meal_plan`: The meals in their rate.
+ * - `status`: That of the stay.
+ */
+export type HeadCount = {
+    /**
+     * The number of adults.
+     */
+    adults: number;
+    /**
+     * With infants.
+     */
+    child_count: number;
+    /**
+     * One for each infant, up to the number that the room type has.
+     */
+    cots: number;
+    /**
+     * Whether it is their last night.
+     */
+    departs: boolean;
+    /**
+     * Those that were chosen by the night, such as breakfast.
+     */
+    extras: Array<HeadCountExtra>;
+    /**
+     * Only with `reservations:read`.
+     */
+    guest_name?: string;
+    meal_plan?: MealPlan;
+    /**
+     * The special requests of the booking. Only with `reservations:read`.
+     */
+    requests?: string;
+    /**
+     * Absent if the stay has no room.
+     */
+    room_id?: string;
+    /**
+     * The name under which the room was booked.
+     */
+    room_type_name: string;
+    status: StayStatus;
+    /**
+     * Only with `reservations:read`.
+     */
+    stay_id?: string;
+};
+
+/**
+ * An extra on one night.
+ */
+export type HeadCountExtra = {
+    /**
+     * Its name.
+     */
+    name: string;
+    /**
+     * How many of it.
+     */
+    quantity: number;
+};
+
+/**
+ * The people in a hotel on one night.
+ */
+export type HeadCounts = {
+    /**
+     * One for each stay, whether or not its guests have arrived.
+     */
+    stays: Array<HeadCount>;
+};
+
+/**
  * An entry in the history of a reservation.
  *
  * - `list_total`: The total that the reservation would have had without that agreement.
@@ -6200,7 +7456,7 @@ export type HistoryEntry = {
      */
     by?: string;
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     by_name?: string;
     list_total?: Balance;
@@ -6245,9 +7501,727 @@ export type HistoryEntryPage = {
 export type HoldStep = 'payment' | 'card' | 'email_code' | 'confirmation' | (string & {});
 
 /**
- * A hotel with its room types and rate plans.
+ * A hotel.
+ *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+ * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+ * - `guest_register`: The settings of the guest register.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
+ * - `tax_change`: Only in the response to a change with `dry_run`.
  */
 export type Hotel = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+     */
+    absorbs_tax_changes: boolean;
+    accounting: Accounting;
+    /**
+     * The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
+     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
+     * security log. A change of the country clears the list. Omitted if it is empty.
+     */
+    acknowledged_uncertified?: Array<FiscalFeature>;
+    /**
+     * Whether the hotel can be booked.
+     */
+    active: boolean;
+    /**
+     * Street and number, as far as known.
+     */
+    address: string;
+    /**
+     * Identifiers such as `wifi` and `pool`, sorted.
+     */
+    amenities: Array<string>;
+    /**
+     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
+     * coordinates does not keep it.
+     */
+    approximate_position: boolean;
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    articles?: Array<Article>;
+    /**
+     * The cancellation policies that rate plans can choose by name.
+     */
+    cancellation_policies: Array<NamedCancellationRule>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+     */
+    card_incidentals_max_amount?: number;
+    cash_payments: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+     */
+    cash_step_amount?: number;
+    /**
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
+     */
+    check_in_time: string;
+    /**
+     * When check-out ends, in local time.
+     */
+    check_out_time: string;
+    /**
+     * The name of the city, town or village. Any place is accepted.
+     */
+    city: string;
+    /**
+     * The colour of its pages, mails and documents.
+     */
+    colour?: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The currency of all its prices (ISO 4217).
+     */
+    currency: string;
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
+     */
+    day_end_time: string;
+    /**
+     * Plain text.
+     */
+    description: string;
+    /**
+     * The address for mails to the hotel.
+     */
+    email?: string;
+    /**
+     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
+     * `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+     */
+    emergency_list_time?: string;
+    /**
+     * The services that guests can add to a stay, and the compulsory charges.
+     */
+    extras: Array<Extra>;
+    guest_register: RegisterSettings;
+    /**
+     * Its id, which follows from the reference.
+     */
+    id: string;
+    invoicing: Invoicing;
+    /**
+     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
+     */
+    language?: string;
+    /**
+     * Degrees north.
+     */
+    latitude: number;
+    /**
+     * Degrees east.
+     */
+    longitude: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    mail_texts?: Array<MailTexts>;
+    /**
+     * The name that guests see.
+     */
+    name: string;
+    /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+     */
+    payment_methods?: Array<NamedMethod>;
+    /**
+     * The payment terms that rate plans can choose by name.
+     */
+    payment_terms: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code.
+     */
+    phone?: string;
+    /**
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
+     */
+    photos: Array<string>;
+    /**
+     * The postcode. An import with another city does not keep it.
+     */
+    postcode?: string;
+    /**
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+     */
+    promotions?: Array<Promotion>;
+    /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    rating: number;
+    /**
+     * Your own reference of the hotel.
+     */
+    reference: string;
+    /**
+     * The region or island, by which guests can search. An import with another city does not keep it.
+     */
+    region?: string;
+    /**
+     * The room types.
+     */
+    room_types: Array<HotelRoomType>;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    seasons: Array<Season>;
+    /**
+     * 0 (none) to 5.
+     */
+    stars: number;
+    tax_change?: TaxChangePreview;
+    /**
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
+     */
+    taxes: Array<TaxRule>;
+    /**
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
+     */
+    time_zone: string;
+    /**
+     * Taxes with an amount for each person and night.
+     */
+    tourist_taxes: Array<TouristTax>;
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    transfer_days?: number;
+    /**
+     * Its texts in other languages, with at most 100,000 characters together.
+     */
+    translations: Array<Translation>;
+    /**
+     * When it was last changed.
+     */
+    updated_at: string;
+    /**
+     * The VAT id, or another tax number, for invoices and receipts.
+     */
+    vat_id?: string;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    vat_on_fees: boolean;
+    /**
+     * Values of the location that do not fit the coordinates. Omitted if there are none.
+     */
+    warnings?: Array<HotelWarning>;
+};
+
+/**
+ * Changes to the calendars of a hotel: at most 5,000 updates.
+ */
+export type HotelCalendarUpdate = {
+    /**
+     * The room types that change.
+     */
+    room_types: Array<RoomTypeCalendarUpdate>;
+};
+
+/**
+ * A client to create for one hotel.
+ */
+export type HotelClientCreate = {
+    /**
+     * The name that the hotel's logs show for its actions.
+     */
+    name: string;
+    /**
+     * Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+     */
+    scopes: Array<string>;
+};
+
+/**
+ * A hotel, with the members of an import line.
+ *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored value.
+ * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An import that lacks it keeps the stored value.
+ * - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
+ */
+export type HotelCreate = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead. An import that lacks it keeps the stored value.
+     */
+    absorbs_tax_changes?: boolean;
+    accounting?: Accounting;
+    /**
+     * The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
+     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
+     * security log. A change of the country clears the list. Omitted if it is empty. An import that lacks it keeps the stored value.
+     */
+    acknowledged_uncertified?: Array<FiscalFeature>;
+    /**
+     * Whether the hotel can be booked.
+     */
+    active?: boolean;
+    /**
+     * Street and number, as far as known.
+     */
+    address?: string;
+    /**
+     * Identifiers such as `wifi` and `pool`, sorted.
+     */
+    amenities?: Array<string>;
+    /**
+     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
+     * coordinates does not keep it. An import that lacks it keeps the stored value.
+     */
+    approximate_position?: boolean;
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An import that lacks it keeps the stored value.
+     */
+    articles?: Array<ArticleCreate>;
+    /**
+     * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    cancellation_policies?: Array<NamedCancellationRule>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
+     */
+    card_incidentals_max_amount?: number;
+    cash_payments?: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded. An import that lacks it keeps the stored value.
+     */
+    cash_step_amount?: number;
+    /**
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
+     */
+    check_in_time?: string;
+    /**
+     * When check-out ends, in local time. An import that lacks it keeps the stored value.
+     */
+    check_out_time?: string;
+    /**
+     * The name of the city, town or village. Any place is accepted.
+     */
+    city: string;
+    /**
+     * The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
+     */
+    colour?: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The currency of all its prices (ISO 4217).
+     */
+    currency: string;
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions. An import that lacks it keeps the stored value.
+     */
+    day_end_time?: string;
+    /**
+     * Plain text.
+     */
+    description?: string;
+    /**
+     * The address for mails to the hotel.
+     */
+    email?: string;
+    /**
+     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
+     * `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that lacks it keeps the stored value.
+     */
+    emergency_list_time?: string;
+    /**
+     * The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the stored value.
+     */
+    extras?: Array<ExtraCreate>;
+    guest_register?: RegisterSettings;
+    invoicing?: Invoicing;
+    /**
+     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default. An import that lacks it keeps the stored value.
+     */
+    language?: string;
+    /**
+     * Degrees north.
+     */
+    latitude: number;
+    /**
+     * Degrees east.
+     */
+    longitude: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them. An import that lacks it keeps the stored value.
+     */
+    mail_texts?: Array<MailTexts>;
+    /**
+     * The name that guests see.
+     */
+    name: string;
+    /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none. An import that lacks it keeps the stored value.
+     */
+    payment_methods?: Array<NamedMethod>;
+    /**
+     * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    payment_terms?: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code. An import that lacks it keeps the stored value.
+     */
+    phone?: string;
+    /**
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
+     */
+    photos?: Array<string>;
+    /**
+     * The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
+     */
+    postcode?: string;
+    /**
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks it keeps the stored value.
+     */
+    promotions?: Array<Promotion>;
+    /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    rating?: number;
+    /**
+     * Your own reference of the hotel.
+     */
+    reference: string;
+    /**
+     * The region or island, by which guests can search. An import with another city does not keep it. An import that lacks it keeps the stored value.
+     */
+    region?: string;
+    /**
+     * The room types.
+     */
+    room_types: Array<HotelRoomTypeCreate>;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An import that lacks it keeps the stored value.
+     */
+    seasons?: Array<Season>;
+    /**
+     * 0 (none) to 5.
+     */
+    stars?: number;
+    /**
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
+     */
+    taxes?: Array<TaxRule>;
+    /**
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
+     */
+    time_zone: string;
+    /**
+     * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
+     */
+    tourist_taxes?: Array<TouristTax>;
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it keeps the stored value.
+     */
+    transfer_days?: number;
+    /**
+     * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
+     */
+    translations?: Array<Translation>;
+    /**
+     * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
+     */
+    vat_id?: string;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
+     */
+    vat_on_fees?: boolean;
+};
+
+/**
+ * A hotel was added.
+ */
+export type HotelCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: HotelEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'hotel.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type HotelEventData = {
+    object: EventHotel;
+};
+
+/**
+ * A hotel in a list. If the request has dates, it includes the cheapest offer.
+ *
+ * - `cheapest_offer`: The cheapest offer. Omitted if the request has no dates.
+ * - `from_price`: The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
+ * - `total`: The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
+ */
+export type HotelItem = {
+    /**
+     * The street and number.
+     */
+    address: string;
+    /**
+     * The amenities, such as `wifi`, in alphabetical order.
+     */
+    amenities: Array<string>;
+    /**
+     * Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a distance.
+     */
+    approximate_position: boolean;
+    cheapest_offer?: CheapestOffer;
+    /**
+     * The name of the city.
+     */
+    city: string;
+    /**
+     * The id of the city.
+     */
+    city_id: string;
+    /**
+     * The country code (ISO 3166-1 alpha-2).
+     */
+    country: string;
+    /**
+     * Whether this is a fictional hotel for demonstrations.
+     */
+    demo: boolean;
+    /**
+     * The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
+     */
+    distance_km: number;
+    from_price: Money;
+    /**
+     * The id.
+     */
+    id: string;
+    /**
+     * The latitude, in degrees north.
+     */
+    latitude: number;
+    /**
+     * The longitude, in degrees east.
+     */
+    longitude: number;
+    /**
+     * The name.
+     */
+    name: string;
+    /**
+     * The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another one.
+     */
+    photos: Array<string>;
+    /**
+     * The guests' rating, from 0.1 to 10. Omitted if there is none.
+     */
+    rating?: number;
+    /**
+     * The number of stars, from 0 (unrated) to 5.
+     */
+    stars: number;
+    /**
+     * The time zone (IANA name).
+     */
+    time_zone: string;
+    total?: Money;
+};
+
+/**
+ * A page of hotels.
+ *
+ * - `searched_city`: The city that was searched. Omitted for a region and for `near`.
+ * - `searched_region`: The region that was searched, if `city` named one.
+ */
+export type HotelList = {
+    /**
+     * The time of the newest change of availability, prices or hotels that this list includes.
+     */
+    as_of: string;
+    /**
+     * The number of hotels on all pages. Omitted if the request has no `count=true`.
+     */
+    count?: number;
+    /**
+     * `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
+     */
+    incomplete?: boolean;
+    /**
+     * The hotels of this page.
+     */
+    items: Array<HotelItem>;
+    /**
+     * If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
+     */
+    nearby?: Array<HotelItem>;
+    /**
+     * The cursor of the next page. Null on the last page.
+     */
+    next_cursor: string | null;
+    searched_city?: City;
+    searched_region?: Destination;
+};
+
+/**
+ * A night at a hotel with its lowest price.
+ *
+ * - `price`: The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms of one type
+ * are available.
+ */
+export type HotelNight = {
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * Whether a stay can end on this day.
+     */
+    departure: boolean;
+    /**
+     * The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
+     */
+    min_stay?: number;
+    price?: Money;
+};
+
+/**
+ * One page of a list.
+ */
+export type HotelNightPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<HotelNight>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * A photo that staff has uploaded.
+ */
+export type HotelPhoto = {
+    /**
+     * A description of the photo, for guests who cannot see it.
+     */
+    alt_text: string;
+    /**
+     * The height of the largest file, in pixels.
+     */
+    height: number;
+    /**
+     * Its id.
+     */
+    id: string;
+    /**
+     * Whether it is the logo of the hotel.
+     */
+    logo: boolean;
+    /**
+     * The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
+     * file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
+     */
+    path: string;
+    /**
+     * The room type that it shows. Omitted for a photo of the hotel as a whole.
+     */
+    room_type_id?: string;
+    /**
+     * The width of the largest file, in pixels.
+     */
+    width: number;
+};
+
+/**
+ * A photo to add.
+ */
+export type HotelPhotoCreate = {
+    /**
+     * A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
+     */
+    alt_text?: string;
+    /**
+     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
+     * megapixels, and other files 50.
+     */
+    image: string;
+    /**
+     * Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
+     */
+    logo?: boolean;
+    /**
+     * The room type that it shows. Without it, it shows the hotel as a whole.
+     */
+    room_type_id?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type HotelPhotoPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<HotelPhoto>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+export type HotelPhotoUpdate = {
+    /**
+     * A description of the photo, for guests who cannot see it.
+     */
+    alt_text?: string;
+    /**
+     * The place among the photos of the hotel, from 1. Lists show the first photo.
+     */
+    position?: number;
+    /**
+     * The room type that it shows; null for the hotel as a whole.
+     */
+    room_type_id?: string | null;
+};
+
+/**
+ * A hotel with its room types and rate plans.
+ */
+export type HotelProfile = {
     /**
      * Whether the hotel can be booked.
      */
@@ -6323,7 +8297,7 @@ export type Hotel = {
     /**
      * The path of its logo on this server.
      */
-    logo?: string;
+    logo_path?: string;
     /**
      * The longitude, in degrees east.
      */
@@ -6383,147 +8357,191 @@ export type Hotel = {
 };
 
 /**
- * A hotel in a list. If the request has dates, it includes the cheapest offer.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  *
- * - `from`: The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
- * - `offer`: The cheapest offer. Omitted if the request has no dates.
- * - `total`: The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
  */
-export type HotelItem = {
+export type HotelRatePlan = {
     /**
-     * The street and number.
+     * Whether it is sold.
      */
-    address: string;
+    active: boolean;
     /**
-     * The amenities, such as `wifi`, in alphabetical order.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults.
      */
-    amenities: Array<string>;
+    adult_amounts?: {
+        [key: string]: number;
+    };
     /**
-     * Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a distance.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
      */
-    approximate_position: boolean;
+    allow_zero_price?: boolean;
     /**
-     * The name of the city.
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
      */
-    city: string;
+    amount: number;
+    cancellation: CancellationRule;
     /**
-     * The id of the city.
+     * The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
      */
-    city_id: string;
+    cancellation_policy?: string;
     /**
-     * The country code (ISO 3166-1 alpha-2).
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
      */
-    country: string;
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: Derivation;
     /**
-     * Whether this is a fictional hotel for demonstrations.
+     * Whether promotion codes do not lower its prices. Absent: they do.
      */
-    demo: boolean;
+    excludes_promotions?: boolean;
     /**
-     * The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
-     */
-    distance_km: number;
-    from: Money;
-    /**
-     * The id.
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     id: string;
     /**
-     * The latitude, in degrees north.
+     * The most days from booking to arrival.
      */
-    latitude: number;
+    max_advance_days?: number;
     /**
-     * The longitude, in degrees east.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
      */
-    longitude: number;
+    meal_amount?: number;
+    meal_plan?: MealPlan;
     /**
-     * The name.
+     * The fewest days from booking to arrival.
+     */
+    min_advance_days?: number;
+    /**
+     * The name that guests see; unique within the room type.
      */
     name: string;
-    offer?: CheapestOffer;
     /**
-     * The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another one.
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
      */
-    photos: Array<string>;
+    negotiated?: boolean;
+    payment: PaymentRule;
     /**
-     * The guests' rating, from 0.1 to 10. Omitted if there is none.
+     * The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
      */
-    rating?: number;
+    payment_terms_name?: string;
     /**
-     * The number of stars, from 0 (unrated) to 5.
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
      */
-    stars: number;
+    reference?: string;
     /**
-     * The time zone (IANA name).
+     * All of them apply, in addition to those of the calendar.
      */
-    time_zone: string;
-    total?: Money;
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    stay_discounts?: Array<StayDiscount>;
 };
 
 /**
- * A page of hotels.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  *
- * - `city`: The city that was searched. Omitted for a region and for `near`.
- * - `region`: The region that was searched, if `city` named one.
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
  */
-export type HotelList = {
+export type HotelRatePlanCreate = {
     /**
-     * The time of the newest change of availability, prices or hotels that this list includes.
+     * Whether it is sold.
      */
-    as_of: string;
-    city?: City;
+    active?: boolean;
     /**
-     * The number of hotels on all pages. Omitted if the request has no `count=true`.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults. An import that lacks it keeps the stored value.
      */
-    count?: number;
+    adult_amounts?: {
+        [key: string]: number;
+    };
     /**
-     * `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
      */
-    incomplete?: boolean;
+    allow_zero_price?: boolean;
     /**
-     * The hotels of this page.
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
      */
-    items: Array<HotelItem>;
+    amount?: number;
+    cancellation?: CancellationRule;
     /**
-     * If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
+     * The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
      */
-    nearby?: Array<HotelItem>;
+    cancellation_policy?: string;
     /**
-     * The cursor of the next page. Null on the last page.
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
      */
-    next_cursor: string | null;
-    region?: Destination;
-};
-
-/**
- * A night at a hotel with its lowest price.
- *
- * - `price`: The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms of one type
- * are available.
- */
-export type HotelNight = {
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: Derivation;
     /**
-     * The date on which the night begins.
+     * Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
      */
-    date: string;
+    excludes_promotions?: boolean;
     /**
-     * Whether a stay can end on this day.
+     * The most days from booking to arrival. An import that lacks it keeps the stored value.
      */
-    departure: boolean;
+    max_advance_days?: number;
     /**
-     * The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
      */
-    min_stay?: number;
-    price?: Money;
+    meal_amount?: number;
+    meal_plan?: MealPlan;
+    /**
+     * The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+     */
+    min_advance_days?: number;
+    /**
+     * The name that guests see; unique within the room type.
+     */
+    name: string;
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
+     */
+    negotiated?: boolean;
+    payment?: PaymentRule;
+    /**
+     * The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
+     */
+    payment_terms_name?: string;
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+     */
+    reference?: string;
+    /**
+     * All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+     */
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
+     */
+    stay_discounts?: Array<StayDiscount>;
 };
 
 /**
  * One page of a list.
  */
-export type HotelNightPage = {
+export type HotelRatePlanPage = {
     /**
      * The items of this page.
      */
-    items: Array<HotelNight>;
+    items: Array<HotelRatePlan>;
     /**
      * The cursor of the next page; null after the last page.
      */
@@ -6532,6 +8550,298 @@ export type HotelNightPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
+ */
+export type HotelRatePlanUpdate = {
+    /**
+     * Whether it is sold.
+     */
+    active?: boolean;
+    /**
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults.
+     */
+    adult_amounts?: {
+        [key: string]: number;
+    };
+    /**
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     */
+    allow_zero_price?: boolean;
+    /**
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+     */
+    amount?: number | null;
+    cancellation?: CancellationRuleOrNull;
+    /**
+     * The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
+     */
+    cancellation_policy?: string | null;
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+     */
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: DerivationOrNull;
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    excludes_promotions?: boolean;
+    /**
+     * The most days from booking to arrival.
+     */
+    max_advance_days?: number | null;
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
+     */
+    meal_amount?: number;
+    meal_plan?: MealPlanOrNull;
+    /**
+     * The fewest days from booking to arrival.
+     */
+    min_advance_days?: number;
+    /**
+     * The name that guests see; unique within the room type.
+     */
+    name?: string;
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
+     */
+    negotiated?: boolean;
+    payment?: PaymentRuleOrNull;
+    /**
+     * The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
+     */
+    payment_terms_name?: string | null;
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+     */
+    reference?: string | null;
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    stay_discounts?: Array<StayDiscount>;
+};
+
+/**
+ * A room type. In an import, it updates the one with its reference, else with its name.
+ *
+ * - `season`: Price factors by month and weekday.
+ */
+export type HotelRoomType = {
+    /**
+     * Whether it is sold.
+     */
+    active: boolean;
+    /**
+     * Identifiers such as `balcony`, sorted.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed, sorted.
+     */
+    beds?: Array<Bed>;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`.
+     */
+    cots: number;
+    /**
+     * Plain text.
+     */
+    description?: string;
+    /**
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
+     */
+    id: string;
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+     */
+    max_overbooking: number;
+    /**
+     * The name that guests see; unique within the hotel.
+     */
+    name: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
+    /**
+     * The rate plans. Stored ones that a request lacks go off sale.
+     */
+    rate_plans: Array<HotelRatePlan>;
+    /**
+     * Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+     */
+    reference?: string;
+    /**
+     * The number of rooms on nights without a calendar entry.
+     */
+    rooms: number;
+    season: SeasonFactors;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number;
+    /**
+     * The maximum number of guests in one room.
+     */
+    sleeps: number;
+};
+
+/**
+ * A room type. In an import, it updates the one with its reference, else with its name.
+ *
+ * - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
+ */
+export type HotelRoomTypeCreate = {
+    /**
+     * Whether it is sold.
+     */
+    active?: boolean;
+    /**
+     * Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed, sorted. An import that lacks it keeps the stored value.
+     */
+    beds?: Array<Bed>;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
+     */
+    cots?: number;
+    /**
+     * Plain text. An import that lacks it keeps the stored value.
+     */
+    description?: string;
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
+     */
+    max_overbooking?: number;
+    /**
+     * The name that guests see; unique within the hotel.
+     */
+    name: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
+     */
+    photos?: Array<string>;
+    /**
+     * The rate plans. Stored ones that a request lacks go off sale.
+     */
+    rate_plans: Array<HotelRatePlanCreate>;
+    /**
+     * Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+     */
+    reference?: string;
+    /**
+     * The number of rooms on nights without a calendar entry.
+     */
+    rooms: number;
+    season?: SeasonFactors;
+    /**
+     * The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+     */
+    size_m2?: number;
+    /**
+     * The maximum number of guests in one room.
+     */
+    sleeps: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type HotelRoomTypePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<HotelRoomType>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `season`: Price factors by month and weekday.
+ */
+export type HotelRoomTypeUpdate = {
+    /**
+     * Whether it is sold.
+     */
+    active?: boolean;
+    /**
+     * Identifiers such as `balcony`, sorted.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed, sorted.
+     */
+    beds?: Array<Bed>;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`.
+     */
+    cots?: number;
+    /**
+     * Plain text.
+     */
+    description?: string;
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+     */
+    max_overbooking?: number;
+    /**
+     * The name that guests see; unique within the hotel.
+     */
+    name?: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
+    /**
+     * The rate plans. Stored ones that a request lacks go off sale.
+     */
+    rate_plans?: Array<HotelRatePlanCreate>;
+    /**
+     * Your own reference, unique within the hotel. Imports find the room type by it, else by its name.
+     */
+    reference?: string | null;
+    /**
+     * The number of rooms on nights without a calendar entry.
+     */
+    rooms?: number;
+    season?: SeasonFactorsOrNull;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number | null;
+    /**
+     * The maximum number of guests in one room.
+     */
+    sleeps?: number;
 };
 
 /**
@@ -6568,7 +8878,7 @@ export type HotelStay = {
      */
     guests?: number;
     /**
-     * Unique within the reservation.
+     * `sty_…`
      */
     id: string;
     /**
@@ -6609,6 +8919,289 @@ export type HotelStayPage = {
 };
 
 /**
+ * A hotel without its settings.
+ */
+export type HotelSummary = {
+    /**
+     * Whether it can be booked.
+     */
+    active: boolean;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The currency of its prices (ISO 4217).
+     */
+    currency: string;
+    /**
+     * `htl_…`
+     */
+    id: string;
+    /**
+     * Its name.
+     */
+    name: string;
+    /**
+     * Its key in imports.
+     */
+    reference: string;
+    /**
+     * The IANA time zone of its dates.
+     */
+    time_zone: string;
+    /**
+     * When it or one of its room types, rate plans, extras or promotion codes was last changed.
+     */
+    updated_at: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type HotelSummaryPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<HotelSummary>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
+ * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
+ * - `guest_register`: The settings of the guest register.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
+ */
+export type HotelUpdate = {
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
+     */
+    absorbs_tax_changes?: boolean;
+    accounting?: AccountingOrNull;
+    /**
+     * The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
+     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
+     * security log. A change of the country clears the list. Omitted if it is empty.
+     */
+    acknowledged_uncertified?: Array<FiscalFeature>;
+    /**
+     * Whether the hotel can be booked.
+     */
+    active?: boolean;
+    /**
+     * Street and number, as far as known.
+     */
+    address?: string;
+    /**
+     * Identifiers such as `wifi` and `pool`, sorted.
+     */
+    amenities?: Array<string>;
+    /**
+     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
+     * coordinates does not keep it.
+     */
+    approximate_position?: boolean;
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    articles?: Array<ArticleCreate>;
+    /**
+     * The cancellation policies that rate plans can choose by name.
+     */
+    cancellation_policies?: Array<NamedCancellationRule>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+     */
+    card_incidentals_max_amount?: number | null;
+    cash_payments?: CashPayments;
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
+     */
+    cash_step_amount?: number | null;
+    /**
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
+     */
+    check_in_time?: string;
+    /**
+     * When check-out ends, in local time.
+     */
+    check_out_time?: string;
+    /**
+     * The name of the city, town or village. Any place is accepted.
+     */
+    city?: string;
+    /**
+     * The colour of its pages, mails and documents.
+     */
+    colour?: string | null;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country?: string;
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
+     */
+    day_end_time?: string;
+    /**
+     * Plain text.
+     */
+    description?: string;
+    /**
+     * The address for mails to the hotel.
+     */
+    email?: string | null;
+    /**
+     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
+     * `email` while it is set, needs `reservations:read`. Only its staff is shown it.
+     */
+    emergency_list_time?: string | null;
+    /**
+     * The services that guests can add to a stay, and the compulsory charges.
+     */
+    extras?: Array<ExtraCreate>;
+    guest_register?: RegisterSettingsOrNull;
+    invoicing?: InvoicingOrNull;
+    /**
+     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
+     */
+    language?: string | null;
+    /**
+     * Degrees north.
+     */
+    latitude?: number;
+    /**
+     * Degrees east.
+     */
+    longitude?: number;
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    mail_texts?: Array<MailTexts>;
+    /**
+     * The name that guests see.
+     */
+    name?: string;
+    /**
+     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
+     */
+    payment_methods?: Array<NamedMethod>;
+    /**
+     * The payment terms that rate plans can choose by name.
+     */
+    payment_terms?: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code.
+     */
+    phone?: string | null;
+    /**
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
+     */
+    photos?: Array<string>;
+    /**
+     * The postcode. An import with another city does not keep it.
+     */
+    postcode?: string | null;
+    /**
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+     */
+    promotions?: Array<Promotion>;
+    /**
+     * The region or island, by which guests can search. An import with another city does not keep it.
+     */
+    region?: string | null;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    seasons?: Array<Season>;
+    /**
+     * 0 (none) to 5.
+     */
+    stars?: number;
+    /**
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+     * is added if the list lacks it.
+     */
+    taxes?: Array<TaxRule>;
+    /**
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
+     */
+    time_zone?: string;
+    /**
+     * Taxes with an amount for each person and night.
+     */
+    tourist_taxes?: Array<TouristTax>;
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    transfer_days?: number | null;
+    /**
+     * Its texts in other languages, with at most 100,000 characters together.
+     */
+    translations?: Array<Translation>;
+    /**
+     * The VAT id, or another tax number, for invoices and receipts.
+     */
+    vat_id?: string | null;
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+     * amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    vat_on_fees?: boolean;
+};
+
+/**
+ * A hotel, its room types or its rate plans changed.
+ */
+export type HotelUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: HotelEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'hotel.updated';
+};
+
+/**
+ * A value that was accepted, but is probably wrong.
+ */
+export type HotelWarning = {
+    /**
+     * Why the value is doubtful.
+     */
+    detail: string;
+    /**
+     * A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+     */
+    pointer: string;
+};
+
+/**
  * A passport or a similar document.
  */
 export type IdentityDocument = {
@@ -6622,7 +9215,7 @@ export type IdentityDocument = {
     issue_place?: string;
     kind: IdentityDocumentKind;
     /**
-     * Its number. Without `desk:write` or `exports:read` at the property, or without a recent sign-in, it is read as `***` and at most
+     * Its number. Without `desk:write` or `exports:read` at the hotel, or without a recent sign-in, it is read as `***` and at most
      * its last three characters. Sending that back keeps the stored number.
      */
     number: string;
@@ -6689,7 +9282,7 @@ export type ImportProblem = {
  */
 export type ImportResult = {
     /**
-     * The property's id, if the item could be read.
+     * The hotel's id, if the item could be read.
      */
     hotel_id?: string;
     /**
@@ -6698,14 +9291,14 @@ export type ImportResult = {
     line: number;
     problem?: ImportProblem;
     /**
-     * The property's reference, if the item could be read.
+     * The hotel's reference, if the item could be read.
      */
     reference?: string;
     status: ImportStatus;
     /**
      * Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
      */
-    warnings?: Array<PropertyWarning>;
+    warnings?: Array<HotelWarning>;
 };
 
 /**
@@ -6713,7 +9306,7 @@ export type ImportResult = {
  */
 export type ImportResults = {
     /**
-     * How many properties were created.
+     * How many hotels were created.
      */
     created: number;
     /**
@@ -6725,11 +9318,11 @@ export type ImportResults = {
      */
     items: Array<ImportResult>;
     /**
-     * How many properties were already as described.
+     * How many hotels were already as described.
      */
     unchanged: number;
     /**
-     * How many properties were updated.
+     * How many hotels were updated.
      */
     updated: number;
 };
@@ -6762,7 +9355,7 @@ export type InexpressibleRule = {
 export type InexpressibleRuleKind = 'stay_discounts' | 'child_amounts' | 'added_taxes' | 'tourist_taxes' | 'compulsory_charges' | (string & {});
 
 /**
- * An invitation to the staff of a property.
+ * An invitation to the staff of a hotel.
  *
  * - `role`: The role that it gives
  */
@@ -6828,9 +9421,9 @@ export type Invoice = {
     /**
      * The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
      */
-    folio_lines: Array<number>;
+    folio_line_numbers: Array<number>;
     /**
-     * Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+     * Whether it is available as XML: it is not `simplified`, and the hotel had a `vat_id`.
      */
     has_xml: boolean;
     /**
@@ -6855,7 +9448,7 @@ export type Invoice = {
      */
     lines: Array<InvoiceLine>;
     /**
-     * Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+     * Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
      * begins with `TEST-`.
      */
     number: string;
@@ -6867,7 +9460,7 @@ export type Invoice = {
      */
     payments: Array<InvoicePayment>;
     /**
-     * The `hash` of the property's previous document; zeros for the first.
+     * The `hash` of the hotel's previous document; zeros for the first.
      */
     previous_hash: string;
     /**
@@ -6879,6 +9472,10 @@ export type Invoice = {
      * Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
      */
     simplified: boolean;
+    /**
+     * Whether it is marked as a test. Tests have their own series of numbers.
+     */
+    test: boolean;
     total: Money;
     /**
      * When it was issued or imported, or last changed.
@@ -6931,27 +9528,64 @@ export type InvoiceAddressOrNull = {
  * An invoice to issue.
  *
  * - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
- * - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
- * - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+ * - `payer`: The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
  * are invoiced on its account.
  */
 export type InvoiceCreate = {
     buyer?: Buyer;
     /**
-     * The language of the document, a tag of BCP 47; by default the guest's.
+     * The language of the document, such as `de` or `pt-PT`; by default the guest's.
      */
     language?: string;
     /**
      * The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
      */
-    lines?: Array<number>;
-    paid?: Money;
+    line_numbers?: Array<number>;
     payer?: Payer;
     /**
-     * The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+     * The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
      * stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
      */
     payment_days?: number;
+    /**
+     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+     */
+    prepaid_amount?: number;
+};
+
+/**
+ * An invoice or a credit note was issued or imported.
+ */
+export type InvoiceCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: InvoiceEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'invoice.created';
+};
+
+/**
+ * A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+ */
+export type InvoiceDetail = 'hotel_vat_id' | 'buyer_address' | (string & {});
+
+/**
+ * The object after the event.
+ */
+export type InvoiceEventData = {
+    object: EventInvoice;
 };
 
 /**
@@ -6972,13 +9606,21 @@ export type InvoiceLine = {
      */
     from: string;
     /**
+     * With `levy_name`: `sales`, `service_charge` or `tourist`.
+     */
+    levy_kind?: string;
+    /**
+     * If the line itself is a service charge or a tax other than VAT: its name.
+     */
+    levy_name?: string;
+    /**
+     * With `levy_name`: its rate. Absent for a tax with an amount for each person and night.
+     */
+    levy_percent?: number;
+    /**
      * In minor units; negative for a discount or a reversal.
      */
     net_amount: number;
-    /**
-     * The rate of VAT; absent if it is not subject to VAT.
-     */
-    percent?: number;
     /**
      * The number of nights or items.
      */
@@ -6988,21 +9630,13 @@ export type InvoiceLine = {
      */
     reservation_id?: string;
     /**
-     * With `tax_name`: `sales`, `service_charge` or `tourist`.
-     */
-    tax_kind?: string;
-    /**
-     * If the line is a service charge or a tax other than VAT: its name.
-     */
-    tax_name?: string;
-    /**
-     * With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
-     */
-    tax_percent?: number;
-    /**
      * The date of the last charge; for nights, the morning after the last.
      */
     to: string;
+    /**
+     * The rate of VAT; absent if it is not subject to VAT.
+     */
+    vat_percent?: number;
 };
 
 /**
@@ -7038,7 +9672,7 @@ export type InvoicePayment = {
     /**
      * `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
      */
-    paid_by: string;
+    payment_method: string;
 };
 
 /**
@@ -7084,6 +9718,29 @@ export type InvoiceRecords = {
 };
 
 /**
+ * The open amount of an invoice changed, a credit note cancelled it, or its buyer was erased.
+ */
+export type InvoiceUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: InvoiceEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'invoice.updated';
+};
+
+/**
  * The VAT at one rate.
  */
 export type InvoiceVat = {
@@ -7100,7 +9757,7 @@ export type InvoiceVat = {
      */
     percent?: number;
     /**
-     * The property's name for it; absent without a rate.
+     * The hotel's name for it; absent without a rate.
      */
     tax_name?: string;
 };
@@ -7115,7 +9772,7 @@ export type Invoicing = {
     bic?: string;
     /**
      * Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
-     * an entry in the property's `acknowledged_uncertified`.
+     * an entry in the hotel's `acknowledged_uncertified`.
      */
     disabled?: boolean;
     /**
@@ -7154,7 +9811,7 @@ export type InvoicingOrNull = {
     bic?: string;
     /**
      * Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
-     * an entry in the property's `acknowledged_uncertified`.
+     * an entry in the hotel's `acknowledged_uncertified`.
      */
     disabled?: boolean;
     /**
@@ -7240,11 +9897,6 @@ export type JournalEntryPage = {
 };
 
 /**
- * A file format of the journal.
- */
-export type JournalFormat = 'csv' | 'beancount' | 'datev';
-
-/**
  * An amount on an account: one side of an entry, or a balance.
  */
 export type JournalPosting = {
@@ -7253,7 +9905,7 @@ export type JournalPosting = {
      */
     account: string;
     /**
-     * By the property's present `accounting`.
+     * By the hotel's present `accounting`.
      */
     account_number?: string;
     /**
@@ -7282,7 +9934,7 @@ export type LastUpgrade = {
     /**
      * The full backup that was made before it: its path on a single machine, its id in a cluster
      */
-    backup?: string;
+    backup_name?: string;
     /**
      * When it was completed
      */
@@ -7294,7 +9946,7 @@ export type LastUpgrade = {
     /**
      * Its steps, one line each
      */
-    steps: Array<string>;
+    step_descriptions: Array<string>;
     /**
      * The release after it
      */
@@ -7304,7 +9956,7 @@ export type LastUpgrade = {
 /**
  * The balance of a reservation, a company or a portal.
  *
- * - `balance`: Positive if it is owed to the property. A deposit is negative.
+ * - `balance`: Positive if it is owed to the hotel. A deposit is negative.
  */
 export type LedgerBalance = {
     /**
@@ -7413,8 +10065,8 @@ export type LostPeriod = {
 };
 
 /**
- * The property's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
- * the one in the property's language.
+ * The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the English one, else
+ * the one in the hotel's language.
  */
 export type MailTexts = {
     /**
@@ -7442,6 +10094,12 @@ export type MailTexts = {
 };
 
 /**
+ * The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or
+ * the bank, a `payout` is an expense, and a `tip_payout` gives tips to staff. A `count` states the cash in the drawer.
+ */
+export type ManualCashKind = 'cash_in' | 'cash_out' | 'payout' | 'tip_payout' | 'count';
+
+/**
  * The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
  */
 export type MealPlan = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive' | (string & {});
@@ -7455,6 +10113,106 @@ export type MealPlanOrNull = 'room_only' | 'breakfast' | 'half_board' | 'full_bo
  * The account of a method's money: a `clearing` account of its own, the `cash` book, or the liability for gift vouchers (`voucher`).
  */
 export type MethodKind = 'clearing' | 'cash' | 'voucher' | (string & {});
+
+/**
+ * The minibar of a room.
+ */
+export type Minibar = {
+    /**
+     * The articles that can be posted.
+     */
+    articles: Array<MinibarArticle>;
+    /**
+     * Those that can be charged: of guests who are in the room, or have left it today. The earliest is first.
+     */
+    stays: Array<MinibarStay>;
+};
+
+/**
+ * An article with a price.
+ */
+export type MinibarArticle = {
+    /**
+     * Its price in minor units.
+     */
+    amount: number;
+    /**
+     * The currency of `amount` (ISO 4217).
+     */
+    currency: string;
+    /**
+     * The article.
+     */
+    extra_id: string;
+    /**
+     * Its name.
+     */
+    name: string;
+};
+
+/**
+ * An article on a folio.
+ */
+export type MinibarLine = {
+    /**
+     * Its line on the folio.
+     */
+    line_number: number;
+    /**
+     * The name of the article.
+     */
+    name: string;
+    /**
+     * How many of it.
+     */
+    quantity: number;
+    /**
+     * Whether you have posted it, and it is neither paid nor invoiced.
+     */
+    reversible: boolean;
+};
+
+/**
+ * The articles that guests have taken from a minibar.
+ */
+export type MinibarPosting = {
+    /**
+     * Of the minibar's `articles`.
+     */
+    articles: Array<ConsumedArticle>;
+    /**
+     * That of one of the minibar's `stays`, so that the next guests are never charged in its place.
+     */
+    first_night: string;
+};
+
+/**
+ * The stay to which an article was posted by mistake.
+ */
+export type MinibarReversal = {
+    /**
+     * That of one of the minibar's `stays`.
+     */
+    first_night: string;
+};
+
+/**
+ * A stay as housekeeping sees it.
+ */
+export type MinibarStay = {
+    /**
+     * Whether its guests have left the room.
+     */
+    departed: boolean;
+    /**
+     * Its first night in the room.
+     */
+    first_night: string;
+    /**
+     * The articles that anybody has posted to it today.
+     */
+    lines: Array<MinibarLine>;
+};
 
 /**
  * An amount of money.
@@ -7483,13 +10241,13 @@ export type MovePhase = 'adding' | 'catching_up' | 'switching' | 'removing' | 'd
 export type NamedCancellationRule = {
     cancellation: CancellationRule;
     /**
-     * Unique within the property. Guests do not see it.
+     * Unique within the hotel. Guests do not see it.
      */
     name: string;
 };
 
 /**
- * A payment method that the property takes beside `cash`, `card_terminal` and `bank_transfer`.
+ * A payment method that the hotel takes beside `cash`, `card_terminal` and `bank_transfer`.
  *
  * - `kind`: The account of its money.
  */
@@ -7517,7 +10275,7 @@ export type NamedMethod = {
  */
 export type NamedPaymentRule = {
     /**
-     * Unique within the property. Guests do not see it.
+     * Unique within the hotel. Guests do not see it.
      */
     name: string;
     payment: PaymentRule;
@@ -7612,9 +10370,9 @@ export type NightPrice = {
  */
 export type NightPriceUpdate = {
     /**
-     * The price of a room for a night, in minor units; null: the seasonal price again.
+     * The price of a room for a night, in minor units; null: the seasonal price again; absent: unchanged.
      */
-    amount?: number;
+    amount?: number | null;
     /**
      * The rate plan.
      */
@@ -7712,11 +10470,11 @@ export type NodeLoad = {
     /**
      * Number of groups that it leads
      */
-    leaders: number;
+    leader_count: number;
     /**
      * Number of replicas
      */
-    replicas: number;
+    replica_count: number;
 };
 
 /**
@@ -7831,7 +10589,7 @@ export type OAuthClient = {
     /**
      * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
      */
-    hotels: Array<string>;
+    hotel_ids: Array<string>;
     kind: OAuthClientKind;
     /**
      * The name on the consent page.
@@ -7871,7 +10629,7 @@ export type OAuthClientCreate = {
      * and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
      * these hotels only.
      */
-    hotels?: Array<string>;
+    hotel_ids?: Array<string>;
     kind?: OAuthClientKind;
     /**
      * The name on the consent page.
@@ -7930,10 +10688,9 @@ export type OAuthClientPage = {
  */
 export type OAuthClientRotateSecret = {
     /**
-     * How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day). Use 0 if
-     * the previous secret may be known to others.
+     * How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
      */
-    overlap_secs?: number;
+    overlap_seconds?: number;
 };
 
 /**
@@ -7950,7 +10707,7 @@ export type OAuthClientUpdate = {
      * and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
      * these hotels only.
      */
-    hotels?: Array<string>;
+    hotel_ids?: Array<string>;
     /**
      * The name on the consent page.
      */
@@ -8128,7 +10885,7 @@ export type OfferPart = {
  * When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
  *
  * - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
- * - `now`: The amount that confirms the booking.
+ * - `due_now`: The amount that confirms the booking.
  */
 export type OfferPayment = {
     /**
@@ -8136,13 +10893,13 @@ export type OfferPayment = {
      */
     by_transfer?: boolean;
     due: PaymentDue;
+    due_now: Money;
     /**
      * The later charges of the saved card. Omitted if there are none.
      */
     later?: Array<ScheduledCharge>;
-    now: Money;
     /**
-     * Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+     * Present if `due_now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
      * `by_transfer`.
      */
     transfer_days?: number;
@@ -8170,7 +10927,17 @@ export type OpenAmounts = {
 };
 
 /**
- * A record of a property, in the form that an import takes over.
+ * Another end of an option.
+ */
+export type OptionExtend = {
+    /**
+     * Its last day, from today to the check-in date.
+     */
+    option_until: string;
+};
+
+/**
+ * A record of a hotel, in the form that an import takes over.
  */
 export type OriginalRecord = {
     kind: OriginalRecordKind;
@@ -8359,6 +11126,20 @@ export type ParkedRowRelease = {
 };
 
 /**
+ * A new password.
+ */
+export type PasswordChange = {
+    /**
+     * The new password, 10 to 128 characters
+     */
+    new_password: string;
+    /**
+     * The current password
+     */
+    password: string;
+};
+
+/**
  * A new password, authorized by a link from a mail.
  */
 export type PasswordResetConfirm = {
@@ -8383,20 +11164,6 @@ export type PasswordResetCreate = {
 };
 
 /**
- * A new password.
- */
-export type PasswordUpdate = {
-    /**
-     * The current password
-     */
-    current: string;
-    /**
-     * The new password, 10 to 128 characters
-     */
-    new: string;
-};
-
-/**
  * Who pays.
  *
  * - `kind`: The lines of a `company` go to its account, and are no part of the reservation's balance.
@@ -8408,7 +11175,7 @@ export type Payer = {
     company_id?: string;
     kind: PayerKind;
     /**
-     * Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+     * Of a `guest`: the stay.
      */
     stay_id?: string;
 };
@@ -8421,14 +11188,16 @@ export type PayerKind = 'booker' | 'guest' | 'company' | (string & {});
 /**
  * A payment.
  *
- * - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
  * - `failure`: Why it failed.
  * - `next_action`: The action that the guest has to take, while `requires_action`.
  * - `payer`: The payer that it was made for, if it names one.
  * - `refunded`: The refunded amount; absent if nothing was refunded.
  */
 export type Payment = {
-    amount?: Money;
+    /**
+     * In minor units; 0 for a payment that only saves a card. Absent until it is known.
+     */
+    amount?: number;
     /**
      * Why staff has to act; empty if nothing is to be done.
      */
@@ -8442,9 +11211,9 @@ export type Payment = {
      */
     created_at: string;
     /**
-     * The receipts of the refunds, in the order of their numbers.
+     * The currency of `amount` (ISO 4217), such as `EUR`.
      */
-    credit_notes: Array<CreditNote>;
+    currency?: string;
     /**
      * The chargebacks and inquiries of the cardholder, the oldest first.
      */
@@ -8462,22 +11231,26 @@ export type Payment = {
      * The invoice that it was recorded for.
      */
     invoice_id?: string;
+    next_action?: NextAction;
+    payer?: Payer;
     /**
-     * How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the property's
+     * How it is paid: `card`, `cash`, `card_terminal`, `bank_transfer`, `moved_credit`, or the id of one of the hotel's
      * `payment_methods`.
      */
-    method: string;
+    payment_method: string;
     /**
      * The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
      */
-    method_name?: string;
-    next_action?: NextAction;
-    payer?: Payer;
+    payment_method_name?: string;
     /**
      * `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
      * new series begins: `R-20270601093000-000001`.
      */
     receipt_number?: string;
+    /**
+     * The receipts of the refunds, in the order of their numbers.
+     */
+    refund_receipts: Array<RefundReceipt>;
     refunded?: Money;
     /**
      * In the order of their creation.
@@ -8505,6 +11278,10 @@ export type Payment = {
      */
     timeline: Array<TimelineEntry>;
     /**
+     * When it or one of its refunds was last changed.
+     */
+    updated_at: string;
+    /**
      * The day on which the money arrived, if staff has entered one.
      */
     value_date?: string;
@@ -8522,14 +11299,16 @@ export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | 'disputed' | 
 /**
  * A payment to start.
  *
- * - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
- * that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in full. Staff can enter
- * any amount above 0.
  * - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
  * `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
  */
 export type PaymentCreate = {
-    amount?: Money;
+    /**
+     * A part of the balance of a confirmed reservation, in minor units of its currency. By default all that is due; taxes that are paid
+     * at the hotel are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are paid in
+     * full. Staff can enter any amount above 0.
+     */
+    amount?: number;
     /**
      * For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
      * a payment settles the invoices without days to pay and then the rest of the guest's part, unless it is a bank transfer of exactly
@@ -8558,9 +11337,154 @@ export type PaymentCreate = {
 };
 
 /**
+ * A payment began.
+ */
+export type PaymentCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.created';
+};
+
+/**
+ * A dispute was decided against the hotel.
+ */
+export type PaymentDisputeLostEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.dispute_lost';
+};
+
+/**
+ * A dispute changed, without a decision.
+ */
+export type PaymentDisputeUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.dispute_updated';
+};
+
+/**
+ * A dispute was decided for the hotel.
+ */
+export type PaymentDisputeWonEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.dispute_won';
+};
+
+/**
+ * A chargeback or an inquiry began.
+ */
+export type PaymentDisputedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.disputed';
+};
+
+/**
  * The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
  */
 export type PaymentDue = 'now' | 'deposit' | 'guarantee' | 'at_hotel' | (string & {});
+
+/**
+ * The object after the event.
+ */
+export type PaymentEventData = {
+    object: EventPayment;
+};
+
+/**
+ * A payment ended without money.
+ */
+export type PaymentFailedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.failed';
+};
 
 /**
  * Why a payment failed.
@@ -8574,17 +11498,18 @@ export type PaymentFailure = {
 
 /**
  * A payment link to mail.
- *
- * - `amount`: By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
  */
 export type PaymentLinkCreate = {
-    amount?: Money;
+    /**
+     * In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
+     */
+    amount?: number;
 };
 
 /**
- * The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+ * How a guest for whom staff books pays.
  */
-export type PaymentMode = 'sandbox' | 'test' | 'live' | 'none' | (string & {});
+export type PaymentMode = 'card' | 'at_hotel' | 'link' | 'deposit';
 
 /**
  * One page of a list.
@@ -8607,15 +11532,21 @@ export type PaymentPage = {
 /**
  * An amount that the guest was asked to pay.
  *
- * - `amount`: The part that is still unpaid.
  * - `reason`: Why it was mailed.
  */
 export type PaymentRequest = {
-    amount: Money;
+    /**
+     * The part that is still unpaid, in minor units.
+     */
+    amount: number;
     /**
      * When the link was mailed.
      */
     at: string;
+    /**
+     * The currency code (ISO 4217).
+     */
+    currency: string;
     reason: PaymentRequestReason;
 };
 
@@ -8624,6 +11555,29 @@ export type PaymentRequest = {
  * to a charge of this amount.
  */
 export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed' | (string & {});
+
+/**
+ * The guest has to authenticate a payment (3-D Secure).
+ */
+export type PaymentRequiresActionEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.requires_action';
+};
 
 /**
  * The payment terms of a rate plan.
@@ -8638,7 +11592,7 @@ export type PaymentRule = {
     charge_days_before?: number;
     due: PaymentDue;
     /**
-     * The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+     * The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
      */
     percent?: number;
 };
@@ -8656,7 +11610,7 @@ export type PaymentRuleOrNull = {
     charge_days_before?: number;
     due: PaymentDue;
     /**
-     * The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+     * The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
      */
     percent?: number;
 } | null;
@@ -8667,7 +11621,7 @@ export type PaymentRuleOrNull = {
  * - `mode`: The bank. Money moves in the mode `live` only.
  */
 export type PaymentSettings = {
-    mode: PaymentMode;
+    mode: PaymentsPaymentMode;
     /**
      * The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It is no secret.
      */
@@ -8678,6 +11632,52 @@ export type PaymentSettings = {
  * The status of a payment.
  */
 export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded' | 'voided' | (string & {});
+
+/**
+ * A payment was received.
+ */
+export type PaymentSucceededEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.succeeded';
+};
+
+/**
+ * Any other change of a payment's status or of its refunded amount.
+ */
+export type PaymentUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: PaymentEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'payment.updated';
+};
 
 /**
  * Why a payment is voided.
@@ -8693,6 +11693,11 @@ export type PaymentVoid = {
      */
     reason: string;
 };
+
+/**
+ * The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+ */
+export type PaymentsPaymentMode = 'sandbox' | 'test' | 'live' | 'none' | (string & {});
 
 /**
  * The figures of a date. Revenue is without taxes, and after discounts.
@@ -8848,6 +11853,27 @@ export type PostalAddress = {
 };
 
 /**
+ * A price that staff has agreed with the guest.
+ *
+ * - `per`: What `amount` is for.
+ */
+export type PriceAgreement = {
+    /**
+     * In minor units, with the taxes that are part of the total. Extras are added to it.
+     */
+    amount: number;
+    /**
+     * A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are booked.
+     */
+    offer?: string;
+    per: AgreedPriceUnit;
+    /**
+     * Of a reservation with several rooms: the only one whose price changes.
+     */
+    stay_id?: string;
+};
+
+/**
  * A part of the price of a night.
  */
 export type PricePart = 'all' | 'room' | 'meals' | 'other' | (string & {});
@@ -8859,7 +11885,7 @@ export type PrivacyErasure = {
     /**
      * Whether an account was closed
      */
-    account: boolean;
+    account_closed: boolean;
     /**
      * The number of guest records that were removed
      */
@@ -8889,10 +11915,9 @@ export type PrivacyErasure = {
 /**
  * The personal data of one person.
  *
- * - `account`: The account with this address. Absent for the managers of hotels
+ * - `user`: The account with this address. Absent for the managers of hotels
  */
 export type PrivacyExport = {
-    account?: ExportedAccount;
     /**
      * The bookings from portals that wait for a hotel's staff
      */
@@ -8906,11 +11931,11 @@ export type PrivacyExport = {
      */
     former_reservation_ids: Array<string>;
     /**
-     * The person's records at properties
+     * The person's records at hotels
      */
     guest_records: Array<ExportedGuest>;
     /**
-     * The properties to whose staff the address is invited
+     * The hotels to whose staff the address is invited
      */
     invited_hotel_ids: Array<string>;
     /**
@@ -8933,6 +11958,7 @@ export type PrivacyExport = {
      * The reviews of the stays
      */
     reviews: Array<Review>;
+    user?: ExportedAccount;
 };
 
 /**
@@ -8976,7 +12002,7 @@ export type PrivacyRequest = {
      */
     email?: string;
     /**
-     * The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+     * The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
      * others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
      */
     guest_id?: string;
@@ -9120,1222 +12146,6 @@ export type PromotionUpdate = {
 };
 
 /**
- * A property.
- *
- * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
- * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
- * - `guest_register`: The settings of the guest register.
- * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
- * - `tax_change`: Only in the response to a change with `dry_run`.
- */
-export type Property = {
-    /**
-     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
-     */
-    absorbs_tax_changes: boolean;
-    accounting: Accounting;
-    /**
-     * The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
-     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
-     * security log. A change of the country clears the list. Omitted if it is empty.
-     */
-    acknowledged_uncertified?: Array<FiscalFeature>;
-    /**
-     * Whether the hotel can be booked.
-     */
-    active: boolean;
-    /**
-     * Street and number, as far as known.
-     */
-    address: string;
-    /**
-     * Identifiers such as `wifi` and `pool`, sorted.
-     */
-    amenities: Array<string>;
-    /**
-     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
-     * coordinates does not keep it.
-     */
-    approximate_position: boolean;
-    /**
-     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-     */
-    articles?: Array<Article>;
-    /**
-     * The cancellation policies that rate plans can choose by name.
-     */
-    cancellation_policies: Array<NamedCancellationRule>;
-    /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
-     */
-    card_incidentals_max?: number;
-    cash_payments: CashPayments;
-    /**
-     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
-     */
-    cash_step_amount?: number;
-    /**
-     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
-     */
-    check_in_time: string;
-    /**
-     * When check-out ends, in local time.
-     */
-    check_out_time: string;
-    /**
-     * The name of the city, town or village. Any place is accepted.
-     */
-    city: string;
-    /**
-     * The colour of its pages, mails and documents.
-     */
-    colour?: string;
-    /**
-     * ISO 3166-1 alpha-2.
-     */
-    country: string;
-    /**
-     * The currency of all its prices (ISO 4217).
-     */
-    currency: string;
-    /**
-     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
-     */
-    day_end_time: string;
-    /**
-     * Plain text.
-     */
-    description: string;
-    /**
-     * The address for mails to the hotel.
-     */
-    email?: string;
-    /**
-     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
-     * `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-     */
-    emergency_list_time?: string;
-    /**
-     * The services that guests can add to a stay, and the compulsory charges.
-     */
-    extras: Array<Extra>;
-    guest_register: RegisterSettings;
-    /**
-     * Its id, which follows from the reference.
-     */
-    id: string;
-    invoicing: Invoicing;
-    /**
-     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
-     */
-    language?: string;
-    /**
-     * Degrees north.
-     */
-    latitude: number;
-    /**
-     * Degrees east.
-     */
-    longitude: number;
-    /**
-     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-     */
-    mail_texts?: Array<MailTexts>;
-    /**
-     * The name that guests see.
-     */
-    name: string;
-    /**
-     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
-     */
-    payment_methods?: Array<NamedMethod>;
-    /**
-     * The payment terms that rate plans can choose by name.
-     */
-    payment_terms: Array<NamedPaymentRule>;
-    /**
-     * The phone number for guests, with country code.
-     */
-    phone?: string;
-    /**
-     * HTTPS URLs of photos. Without photos, pages show a generated picture.
-     */
-    photos: Array<string>;
-    /**
-     * The postcode. An import with another city does not keep it.
-     */
-    postcode?: string;
-    /**
-     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-     */
-    promotions?: Array<Promotion>;
-    /**
-     * The rating by guests, 0 to 10; 0 without a rating.
-     */
-    rating: number;
-    /**
-     * Your own reference of the property.
-     */
-    reference: string;
-    /**
-     * The region or island, by which guests can search. An import with another city does not keep it.
-     */
-    region?: string;
-    /**
-     * The room types.
-     */
-    room_types: Array<PropertyRoomType>;
-    /**
-     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-     */
-    seasons: Array<Season>;
-    /**
-     * 0 (none) to 5.
-     */
-    stars: number;
-    tax_change?: TaxChangePreview;
-    /**
-     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
-     * is added if the list lacks it.
-     */
-    taxes: Array<TaxRule>;
-    /**
-     * IANA name. All local dates and deadlines of the hotel are in this time zone.
-     */
-    time_zone: string;
-    /**
-     * Taxes with an amount for each person and night.
-     */
-    tourist_taxes: Array<TouristTax>;
-    /**
-     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
-     * Absent: only staff can agree to a transfer, within 7 days by default.
-     */
-    transfer_days?: number;
-    /**
-     * Its texts in other languages, with at most 100,000 characters together.
-     */
-    translations: Array<Translation>;
-    /**
-     * When it was last changed.
-     */
-    updated_at: string;
-    /**
-     * The VAT id, or another tax number, for invoices and receipts.
-     */
-    vat_id?: string;
-    /**
-     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
-     * amount is the same without it. It applies to the fees that are posted from then on.
-     */
-    vat_on_fees: boolean;
-    /**
-     * Values of the location that do not fit the coordinates. Omitted if there are none.
-     */
-    warnings?: Array<PropertyWarning>;
-};
-
-/**
- * Changes to the calendars of a property: at most 5,000 updates.
- */
-export type PropertyCalendarUpdate = {
-    /**
-     * The room types that change.
-     */
-    room_types: Array<RoomTypeCalendarUpdate>;
-};
-
-/**
- * A property, with the members of an import line.
- *
- * - `accounting`: The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored value.
- * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`. An import that lacks it keeps the stored value.
- * - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
- * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
- */
-export type PropertyCreate = {
-    /**
-     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead. An import that lacks it keeps the stored value.
-     */
-    absorbs_tax_changes?: boolean;
-    accounting?: Accounting;
-    /**
-     * The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
-     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
-     * security log. A change of the country clears the list. Omitted if it is empty. An import that lacks it keeps the stored value.
-     */
-    acknowledged_uncertified?: Array<FiscalFeature>;
-    /**
-     * Whether the hotel can be booked.
-     */
-    active?: boolean;
-    /**
-     * Street and number, as far as known.
-     */
-    address?: string;
-    /**
-     * Identifiers such as `wifi` and `pool`, sorted.
-     */
-    amenities?: Array<string>;
-    /**
-     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
-     * coordinates does not keep it. An import that lacks it keeps the stored value.
-     */
-    approximate_position?: boolean;
-    /**
-     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An import that lacks it keeps the stored value.
-     */
-    articles?: Array<ArticleCreate>;
-    /**
-     * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
-     */
-    cancellation_policies?: Array<NamedCancellationRule>;
-    /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
-     */
-    card_incidentals_max?: number;
-    cash_payments?: CashPayments;
-    /**
-     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded. An import that lacks it keeps the stored value.
-     */
-    cash_step_amount?: number;
-    /**
-     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
-     */
-    check_in_time?: string;
-    /**
-     * When check-out ends, in local time. An import that lacks it keeps the stored value.
-     */
-    check_out_time?: string;
-    /**
-     * The name of the city, town or village. Any place is accepted.
-     */
-    city: string;
-    /**
-     * The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
-     */
-    colour?: string;
-    /**
-     * ISO 3166-1 alpha-2.
-     */
-    country: string;
-    /**
-     * The currency of all its prices (ISO 4217).
-     */
-    currency: string;
-    /**
-     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions. An import that lacks it keeps the stored value.
-     */
-    day_end_time?: string;
-    /**
-     * Plain text.
-     */
-    description?: string;
-    /**
-     * The address for mails to the hotel.
-     */
-    email?: string;
-    /**
-     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
-     * `email` while it is set, needs `reservations:read`. Only its staff is shown it. An import that lacks it keeps the stored value.
-     */
-    emergency_list_time?: string;
-    /**
-     * The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the stored value.
-     */
-    extras?: Array<ExtraCreate>;
-    guest_register?: RegisterSettings;
-    invoicing?: Invoicing;
-    /**
-     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default. An import that lacks it keeps the stored value.
-     */
-    language?: string;
-    /**
-     * Degrees north.
-     */
-    latitude: number;
-    /**
-     * Degrees east.
-     */
-    longitude: number;
-    /**
-     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them. An import that lacks it keeps the stored value.
-     */
-    mail_texts?: Array<MailTexts>;
-    /**
-     * The name that guests see.
-     */
-    name: string;
-    /**
-     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none. An import that lacks it keeps the stored value.
-     */
-    payment_methods?: Array<NamedMethod>;
-    /**
-     * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
-     */
-    payment_terms?: Array<NamedPaymentRule>;
-    /**
-     * The phone number for guests, with country code. An import that lacks it keeps the stored value.
-     */
-    phone?: string;
-    /**
-     * HTTPS URLs of photos. Without photos, pages show a generated picture.
-     */
-    photos?: Array<string>;
-    /**
-     * The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
-     */
-    postcode?: string;
-    /**
-     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks it keeps the stored value.
-     */
-    promotions?: Array<Promotion>;
-    /**
-     * The rating by guests, 0 to 10; 0 without a rating.
-     */
-    rating?: number;
-    /**
-     * Your own reference of the property.
-     */
-    reference: string;
-    /**
-     * The region or island, by which guests can search. An import with another city does not keep it. An import that lacks it keeps the stored value.
-     */
-    region?: string;
-    /**
-     * The room types.
-     */
-    room_types: Array<PropertyRoomTypeCreate>;
-    /**
-     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An import that lacks it keeps the stored value.
-     */
-    seasons?: Array<Season>;
-    /**
-     * 0 (none) to 5.
-     */
-    stars?: number;
-    /**
-     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
-     * is added if the list lacks it.
-     */
-    taxes?: Array<TaxRule>;
-    /**
-     * IANA name. All local dates and deadlines of the hotel are in this time zone.
-     */
-    time_zone: string;
-    /**
-     * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
-     */
-    tourist_taxes?: Array<TouristTax>;
-    /**
-     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
-     * Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it keeps the stored value.
-     */
-    transfer_days?: number;
-    /**
-     * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
-     */
-    translations?: Array<Translation>;
-    /**
-     * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
-     */
-    vat_id?: string;
-    /**
-     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
-     * amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
-     */
-    vat_on_fees?: boolean;
-};
-
-/**
- * One page of a list.
- */
-export type PropertyPage = {
-    /**
-     * The items of this page.
-     */
-    items: Array<Property>;
-    /**
-     * The cursor of the next page; null after the last page.
-     */
-    next_cursor: string | null;
-    /**
-     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-     */
-    unreachable?: Array<string>;
-};
-
-/**
- * A photo that staff has uploaded.
- */
-export type PropertyPhoto = {
-    /**
-     * A description of the photo, for guests who cannot see it.
-     */
-    alt_text: string;
-    /**
-     * The height of the largest file, in pixels.
-     */
-    height: number;
-    /**
-     * Its id.
-     */
-    id: string;
-    /**
-     * Whether it is the logo of the property.
-     */
-    logo: boolean;
-    /**
-     * The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
-     * file that is at least as wide. Up to 400, that is a coarse preview of the middle of the photo.
-     */
-    path: string;
-    /**
-     * The room type that it shows. Omitted for a photo of the property as a whole.
-     */
-    room_type_id?: string;
-    /**
-     * The width of the largest file, in pixels.
-     */
-    width: number;
-};
-
-/**
- * A photo to add.
- */
-export type PropertyPhotoCreate = {
-    /**
-     * A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-     */
-    alt_text?: string;
-    /**
-     * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 25 MB, and at least 480 pixels wide and high. A baseline JPEG can have 210
-     * megapixels, and other files 50.
-     */
-    image: string;
-    /**
-     * Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
-     */
-    logo?: boolean;
-    /**
-     * The room type that it shows. Without it, it shows the property as a whole.
-     */
-    room_type_id?: string;
-};
-
-/**
- * One page of a list.
- */
-export type PropertyPhotoPage = {
-    /**
-     * The items of this page.
-     */
-    items: Array<PropertyPhoto>;
-    /**
-     * The cursor of the next page; null after the last page.
-     */
-    next_cursor: string | null;
-    /**
-     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-     */
-    unreachable?: Array<string>;
-};
-
-/**
- * Changes to a photo. Absent fields are unchanged.
- */
-export type PropertyPhotoUpdate = {
-    /**
-     * A description of the photo, for guests who cannot see it.
-     */
-    alt_text?: string;
-    /**
-     * The place among the photos of the property, from 1. Lists show the first photo.
-     */
-    position?: number;
-    /**
-     * The room type that it shows; null for the property as a whole.
-     */
-    room_type_id?: string | null;
-};
-
-/**
- * A rate plan. In a request, it updates the one with its reference, else with its name.
- *
- * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
- * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
- * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
- * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
- */
-export type PropertyRatePlan = {
-    /**
-     * Whether it is sold.
-     */
-    active: boolean;
-    /**
-     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-     * but never less than fewer adults.
-     */
-    adult_amounts?: {
-        [key: string]: number;
-    };
-    /**
-     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-     */
-    amount: number;
-    cancellation: CancellationRule;
-    /**
-     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-     */
-    cancellation_policy?: string;
-    /**
-     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
-     */
-    child_amounts?: Array<ChildAmount>;
-    derived_from?: Derivation;
-    /**
-     * Whether promotion codes do not lower its prices. Absent: they do.
-     */
-    excludes_promotions?: boolean;
-    /**
-     * Its id. It is derived at creation from the reference or the name, and does not change with them.
-     */
-    id: string;
-    /**
-     * The most days from booking to arrival.
-     */
-    max_advance_days?: number;
-    /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-     */
-    meal_amount?: number;
-    meal_plan?: MealPlan;
-    /**
-     * The fewest days from booking to arrival.
-     */
-    min_advance_days?: number;
-    /**
-     * The name that guests see; unique within the room type.
-     */
-    name: string;
-    /**
-     * Whether only the companies and blocks that name it can book it. Absent: it is public.
-     */
-    negotiated?: boolean;
-    payment: PaymentRule;
-    /**
-     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-     */
-    payment_terms?: string;
-    /**
-     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-     */
-    reference?: string;
-    /**
-     * All of them apply, in addition to those of the calendar.
-     */
-    restrictions?: Array<StayRestriction>;
-    /**
-     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
-     */
-    seasonal_amounts?: Array<SeasonalAmount>;
-    /**
-     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-     */
-    stay_discounts?: Array<StayDiscount>;
-};
-
-/**
- * A rate plan. In a request, it updates the one with its reference, else with its name.
- *
- * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
- * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
- * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
- * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
- */
-export type PropertyRatePlanCreate = {
-    /**
-     * Whether it is sold.
-     */
-    active?: boolean;
-    /**
-     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-     * but never less than fewer adults. An import that lacks it keeps the stored value.
-     */
-    adult_amounts?: {
-        [key: string]: number;
-    };
-    /**
-     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-     */
-    amount?: number;
-    cancellation?: CancellationRule;
-    /**
-     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-     */
-    cancellation_policy?: string;
-    /**
-     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
-     */
-    child_amounts?: Array<ChildAmount>;
-    derived_from?: Derivation;
-    /**
-     * Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
-     */
-    excludes_promotions?: boolean;
-    /**
-     * The most days from booking to arrival. An import that lacks it keeps the stored value.
-     */
-    max_advance_days?: number;
-    /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-     */
-    meal_amount?: number;
-    meal_plan?: MealPlan;
-    /**
-     * The fewest days from booking to arrival. An import that lacks it keeps the stored value.
-     */
-    min_advance_days?: number;
-    /**
-     * The name that guests see; unique within the room type.
-     */
-    name: string;
-    /**
-     * Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
-     */
-    negotiated?: boolean;
-    payment?: PaymentRule;
-    /**
-     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
-     */
-    payment_terms?: string;
-    /**
-     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-     */
-    reference?: string;
-    /**
-     * All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
-     */
-    restrictions?: Array<StayRestriction>;
-    /**
-     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
-     */
-    seasonal_amounts?: Array<SeasonalAmount>;
-    /**
-     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
-     */
-    stay_discounts?: Array<StayDiscount>;
-};
-
-/**
- * One page of a list.
- */
-export type PropertyRatePlanPage = {
-    /**
-     * The items of this page.
-     */
-    items: Array<PropertyRatePlan>;
-    /**
-     * The cursor of the next page; null after the last page.
-     */
-    next_cursor: string | null;
-    /**
-     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-     */
-    unreachable?: Array<string>;
-};
-
-/**
- * Changes. Absent members are unchanged.
- *
- * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
- * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
- * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
- * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
- */
-export type PropertyRatePlanUpdate = {
-    /**
-     * Whether it is sold.
-     */
-    active?: boolean;
-    /**
-     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
-     * but never less than fewer adults.
-     */
-    adult_amounts?: {
-        [key: string]: number;
-    };
-    /**
-     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
-     */
-    amount?: number | null;
-    cancellation?: CancellationRuleOrNull;
-    /**
-     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
-     */
-    cancellation_policy?: string | null;
-    /**
-     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
-     */
-    child_amounts?: Array<ChildAmount>;
-    derived_from?: DerivationOrNull;
-    /**
-     * Whether promotion codes do not lower its prices. Absent: they do.
-     */
-    excludes_promotions?: boolean;
-    /**
-     * The most days from booking to arrival.
-     */
-    max_advance_days?: number | null;
-    /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
-     */
-    meal_amount?: number;
-    meal_plan?: MealPlanOrNull;
-    /**
-     * The fewest days from booking to arrival.
-     */
-    min_advance_days?: number;
-    /**
-     * The name that guests see; unique within the room type.
-     */
-    name?: string;
-    /**
-     * Whether only the companies and blocks that name it can book it. Absent: it is public.
-     */
-    negotiated?: boolean;
-    payment?: PaymentRuleOrNull;
-    /**
-     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
-     */
-    payment_terms?: string | null;
-    /**
-     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
-     */
-    reference?: string | null;
-    /**
-     * All of them apply, in addition to those of the calendar.
-     */
-    restrictions?: Array<StayRestriction>;
-    /**
-     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
-     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
-     */
-    seasonal_amounts?: Array<SeasonalAmount>;
-    /**
-     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-     */
-    stay_discounts?: Array<StayDiscount>;
-};
-
-/**
- * A room type. In an import, it updates the one with its reference, else with its name.
- *
- * - `season`: Price factors by month and weekday.
- */
-export type PropertyRoomType = {
-    /**
-     * Whether it is sold.
-     */
-    active: boolean;
-    /**
-     * Identifiers such as `balcony`, sorted.
-     */
-    amenities?: Array<string>;
-    /**
-     * One entry for each bed, sorted.
-     */
-    beds?: Array<Bed>;
-    /**
-     * So many children under 2 in a room do not count towards `sleeps`.
-     */
-    cots: number;
-    /**
-     * Plain text.
-     */
-    description?: string;
-    /**
-     * Its id. It is derived at creation from the reference or the name, and does not change with them.
-     */
-    id: string;
-    /**
-     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
-     */
-    max_overbooking: number;
-    /**
-     * The name that guests see; unique within the property.
-     */
-    name: string;
-    /**
-     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-     */
-    photos?: Array<string>;
-    /**
-     * The rate plans. Stored ones that a request lacks go off sale.
-     */
-    rate_plans: Array<PropertyRatePlan>;
-    /**
-     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
-     */
-    reference?: string;
-    /**
-     * The number of rooms on nights without a calendar entry.
-     */
-    rooms: number;
-    season: SeasonFactors;
-    /**
-     * The floor area in square metres. In a request, 0 removes it.
-     */
-    size_m2?: number;
-    /**
-     * The maximum number of guests in one room.
-     */
-    sleeps: number;
-};
-
-/**
- * A room type. In an import, it updates the one with its reference, else with its name.
- *
- * - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
- */
-export type PropertyRoomTypeCreate = {
-    /**
-     * Whether it is sold.
-     */
-    active?: boolean;
-    /**
-     * Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
-     */
-    amenities?: Array<string>;
-    /**
-     * One entry for each bed, sorted. An import that lacks it keeps the stored value.
-     */
-    beds?: Array<Bed>;
-    /**
-     * So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
-     */
-    cots?: number;
-    /**
-     * Plain text. An import that lacks it keeps the stored value.
-     */
-    description?: string;
-    /**
-     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
-     */
-    max_overbooking?: number;
-    /**
-     * The name that guests see; unique within the property.
-     */
-    name: string;
-    /**
-     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
-     */
-    photos?: Array<string>;
-    /**
-     * The rate plans. Stored ones that a request lacks go off sale.
-     */
-    rate_plans: Array<PropertyRatePlanCreate>;
-    /**
-     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
-     */
-    reference?: string;
-    /**
-     * The number of rooms on nights without a calendar entry.
-     */
-    rooms: number;
-    season?: SeasonFactors;
-    /**
-     * The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
-     */
-    size_m2?: number;
-    /**
-     * The maximum number of guests in one room.
-     */
-    sleeps: number;
-};
-
-/**
- * One page of a list.
- */
-export type PropertyRoomTypePage = {
-    /**
-     * The items of this page.
-     */
-    items: Array<PropertyRoomType>;
-    /**
-     * The cursor of the next page; null after the last page.
-     */
-    next_cursor: string | null;
-    /**
-     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-     */
-    unreachable?: Array<string>;
-};
-
-/**
- * Changes. Absent members are unchanged.
- *
- * - `season`: Price factors by month and weekday.
- */
-export type PropertyRoomTypeUpdate = {
-    /**
-     * Whether it is sold.
-     */
-    active?: boolean;
-    /**
-     * Identifiers such as `balcony`, sorted.
-     */
-    amenities?: Array<string>;
-    /**
-     * One entry for each bed, sorted.
-     */
-    beds?: Array<Bed>;
-    /**
-     * So many children under 2 in a room do not count towards `sleeps`.
-     */
-    cots?: number;
-    /**
-     * Plain text.
-     */
-    description?: string;
-    /**
-     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
-     */
-    max_overbooking?: number;
-    /**
-     * The name that guests see; unique within the property.
-     */
-    name?: string;
-    /**
-     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-     */
-    photos?: Array<string>;
-    /**
-     * The rate plans. Stored ones that a request lacks go off sale.
-     */
-    rate_plans?: Array<PropertyRatePlanCreate>;
-    /**
-     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
-     */
-    reference?: string | null;
-    /**
-     * The number of rooms on nights without a calendar entry.
-     */
-    rooms?: number;
-    season?: SeasonFactorsOrNull;
-    /**
-     * The floor area in square metres. In a request, 0 removes it.
-     */
-    size_m2?: number | null;
-    /**
-     * The maximum number of guests in one room.
-     */
-    sleeps?: number;
-};
-
-/**
- * Changes. Absent members are unchanged.
- *
- * - `accounting`: The numbers of the journal's accounts, and the details for DATEV.
- * - `cash_payments`: Whether staff can record payments in cash. It starts off in some countries: see `acknowledged_uncertified`.
- * - `guest_register`: The settings of the guest register.
- * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
- */
-export type PropertyUpdate = {
-    /**
-     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
-     */
-    absorbs_tax_changes?: boolean;
-    accounting?: AccountingOrNull;
-    /**
-     * The features that the property may use although its country requires a certified system, which Auberge is not. In such a country,
-     * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
-     * security log. A change of the country clears the list. Omitted if it is empty.
-     */
-    acknowledged_uncertified?: Array<FiscalFeature>;
-    /**
-     * Whether the hotel can be booked.
-     */
-    active?: boolean;
-    /**
-     * Street and number, as far as known.
-     */
-    address?: string;
-    /**
-     * Identifiers such as `wifi` and `pool`, sorted.
-     */
-    amenities?: Array<string>;
-    /**
-     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import with other
-     * coordinates does not keep it.
-     */
-    approximate_position?: boolean;
-    /**
-     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-     */
-    articles?: Array<ArticleCreate>;
-    /**
-     * The cancellation policies that rate plans can choose by name.
-     */
-    cancellation_policies?: Array<NamedCancellationRule>;
-    /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
-     */
-    card_incidentals_max?: number | null;
-    cash_payments?: CashPayments;
-    /**
-     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash is not rounded.
-     */
-    cash_step_amount?: number | null;
-    /**
-     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
-     */
-    check_in_time?: string;
-    /**
-     * When check-out ends, in local time.
-     */
-    check_out_time?: string;
-    /**
-     * The name of the city, town or village. Any place is accepted.
-     */
-    city?: string;
-    /**
-     * The colour of its pages, mails and documents.
-     */
-    colour?: string | null;
-    /**
-     * ISO 3166-1 alpha-2.
-     */
-    country?: string;
-    /**
-     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
-     */
-    day_end_time?: string;
-    /**
-     * Plain text.
-     */
-    description?: string;
-    /**
-     * The address for mails to the hotel.
-     */
-    email?: string | null;
-    /**
-     * The local time at which the emergency list is mailed to `email` each day. Absent: it is not mailed. Setting it, or changing
-     * `email` while it is set, needs `reservations:read`. Only its staff is shown it.
-     */
-    emergency_list_time?: string | null;
-    /**
-     * The services that guests can add to a stay, and the compulsory charges.
-     */
-    extras?: Array<ExtraCreate>;
-    guest_register?: RegisterSettingsOrNull;
-    invoicing?: InvoicingOrNull;
-    /**
-     * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
-     */
-    language?: string | null;
-    /**
-     * Degrees north.
-     */
-    latitude?: number;
-    /**
-     * Degrees east.
-     */
-    longitude?: number;
-    /**
-     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
-     */
-    mail_texts?: Array<MailTexts>;
-    /**
-     * The name that guests see.
-     */
-    name?: string;
-    /**
-     * The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
-     */
-    payment_methods?: Array<NamedMethod>;
-    /**
-     * The payment terms that rate plans can choose by name.
-     */
-    payment_terms?: Array<NamedPaymentRule>;
-    /**
-     * The phone number for guests, with country code.
-     */
-    phone?: string | null;
-    /**
-     * HTTPS URLs of photos. Without photos, pages show a generated picture.
-     */
-    photos?: Array<string>;
-    /**
-     * The postcode. An import with another city does not keep it.
-     */
-    postcode?: string | null;
-    /**
-     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
-     */
-    promotions?: Array<Promotion>;
-    /**
-     * The region or island, by which guests can search. An import with another city does not keep it.
-     */
-    region?: string | null;
-    /**
-     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
-     */
-    seasons?: Array<Season>;
-    /**
-     * 0 (none) to 5.
-     */
-    stars?: number;
-    /**
-     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
-     * is added if the list lacks it.
-     */
-    taxes?: Array<TaxRule>;
-    /**
-     * IANA name. All local dates and deadlines of the hotel are in this time zone.
-     */
-    time_zone?: string;
-    /**
-     * Taxes with an amount for each person and night.
-     */
-    tourist_taxes?: Array<TouristTax>;
-    /**
-     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
-     * Absent: only staff can agree to a transfer, within 7 days by default.
-     */
-    transfer_days?: number | null;
-    /**
-     * Its texts in other languages, with at most 100,000 characters together.
-     */
-    translations?: Array<Translation>;
-    /**
-     * The VAT id, or another tax number, for invoices and receipts.
-     */
-    vat_id?: string | null;
-    /**
-     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
-     * amount is the same without it. It applies to the fees that are posted from then on.
-     */
-    vat_on_fees?: boolean;
-};
-
-/**
- * A value that was accepted, but is probably wrong.
- */
-export type PropertyWarning = {
-    /**
-     * Why the value is doubtful.
-     */
-    detail: string;
-    /**
-     * A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
-     */
-    pointer: string;
-};
-
-/**
  * A rate plan: the conditions of a stay.
  *
  * - `cancellation`: The cancellation policy.
@@ -10387,7 +12197,7 @@ export type RatePlanRestriction = {
 };
 
 /**
- * Changes to the restrictions of one rate plan. Absent fields are unchanged.
+ * Changes to the restrictions of one rate plan. Absent members are unchanged.
  */
 export type RatePlanRestrictionUpdate = {
     /**
@@ -10417,7 +12227,37 @@ export type RatePlanRestrictionUpdate = {
 };
 
 /**
- * The open items of all companies of a property.
+ * The object after the event.
+ */
+export type RatesEventData = {
+    object: EventRates;
+};
+
+/**
+ * Prices or restrictions changed on some nights.
+ */
+export type RatesUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RatesEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'rates.updated';
+};
+
+/**
+ * The open items of all companies of a hotel.
  *
  * - `ages`: The sums of all companies.
  */
@@ -10597,7 +12437,7 @@ export type RecordPayment = {
     /**
      * As in reports.
      */
-    method: string;
+    payment_method: string;
 };
 
 /**
@@ -10626,7 +12466,7 @@ export type RecordReview = {
     /**
      * From 1 to 10.
      */
-    rating: number;
+    score: number;
     /**
      * Empty if the guest only rated the stay.
      */
@@ -10728,11 +12568,18 @@ export type RecordTax = {
  * A refund.
  */
 export type Refund = {
-    amount: Money;
+    /**
+     * In minor units.
+     */
+    amount: number;
     /**
      * When it was requested.
      */
     created_at: string;
+    /**
+     * The currency code (ISO 4217), such as `EUR`.
+     */
+    currency: string;
     /**
      * `ref_…`
      */
@@ -10758,7 +12605,7 @@ export type Refund = {
      */
     settled_otherwise?: string;
     /**
-     * The `method` with which it was settled.
+     * The payment method with which it was settled.
      */
     settled_with?: string;
     status: RefundStatus;
@@ -10771,17 +12618,19 @@ export type Refund = {
 /**
  * A refund to create.
  *
- * - `amount`: The amount; by default all that is left.
- * - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `lines`.
+ * - `beyond_credit`: The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `line_numbers`.
  */
 export type RefundCreate = {
-    amount?: Money;
+    /**
+     * In minor units of the payment's currency; by default all that is left.
+     */
+    amount?: number;
     beyond_credit?: BeyondCredit;
     /**
-     * The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all
-     * that is left of them. Without them, it lowers the payer's nights first.
+     * The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all that is left
+     * of them. Without them, it lowers the payer's nights first.
      */
-    lines?: Array<number>;
+    line_numbers?: Array<number>;
     /**
      * How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
      */
@@ -10790,6 +12639,36 @@ export type RefundCreate = {
      * The reason, which the guest reads.
      */
     reason?: string;
+};
+
+/**
+ * A refund began.
+ */
+export type RefundCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RefundEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'refund.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type RefundEventData = {
+    object: EventRefund;
 };
 
 /**
@@ -10804,9 +12683,80 @@ export type RefundExplain = {
      */
     payment_id: string;
     /**
-     * The reason of the discount.
+     * Only staff reads it, and it is erased with the guest.
      */
     reason?: string;
+};
+
+/**
+ * A refund failed, possibly after it had succeeded.
+ */
+export type RefundFailedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RefundEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'refund.failed';
+};
+
+/**
+ * A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
+ */
+export type RefundReceipt = {
+    /**
+     * The amount of the refund, in minor units.
+     */
+    amount: number;
+    /**
+     * The currency code (ISO 4217), such as `EUR`.
+     */
+    currency: string;
+    /**
+     * When it was issued.
+     */
+    issued_at: string;
+    /**
+     * `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `RF-20270601093000-000001`.
+     */
+    number: string;
+    /**
+     * The refund that it documents.
+     */
+    refund_id: string;
+    /**
+     * The refund receipt that this one reverses, because the bank returned the money of the refund.
+     */
+    reverses_receipt_number?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type RefundReceiptPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<RefundReceipt>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -10814,20 +12764,43 @@ export type RefundExplain = {
  */
 export type RefundSettle = {
     /**
-     * The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
-     * `bank_transfer`.
-     */
-    method?: string;
-    /**
      * For example `Bank transfer of 24 November`.
      */
     note: string;
+    /**
+     * The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
+     * `bank_transfer`.
+     */
+    payment_method?: string;
 };
 
 /**
  * The status of a refund.
  */
 export type RefundStatus = 'pending' | 'succeeded' | 'failed' | (string & {});
+
+/**
+ * A refund was paid.
+ */
+export type RefundSucceededEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RefundEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'refund.succeeded';
+};
 
 /**
  * A stay in the guest register.
@@ -10992,7 +12965,7 @@ export type RegisterSettingsOrNull = {
 } | null;
 
 /**
- * A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+ * A person in the guest register. The hotel's `guest_register` decides which details are required; the others are not stored.
  *
  * - `home`: The home address. Absent: that of the first person.
  */
@@ -11082,8 +13055,7 @@ export type RemainingReplica = {
 };
 
 /**
- * The meaning of rows that repeat a stay. `rooms`: each is a room. The others make one stay of them: `instalments` adds their prices
- * and payments, `payments` adds only their payments, and `copies` adds nothing.
+ * The meaning of rows with the same number, dates and room type.
  */
 export type RepeatedRows = 'rooms' | 'instalments' | 'payments' | 'copies';
 
@@ -11151,7 +13123,7 @@ export type ReplicaMove = {
     /**
      * The node that the replica or leadership leaves; absent if a replica is only added
      */
-    from?: string;
+    from_node?: string;
     /**
      * `reservations/0`
      */
@@ -11196,7 +13168,7 @@ export type ReplicaMove = {
     /**
      * The node that the replica or leadership moves to; absent if a replica is only removed
      */
-    to?: string;
+    to_node?: string;
 };
 
 /**
@@ -11206,7 +13178,7 @@ export type ReplicaMoveCreate = {
     /**
      * The node that it leaves; chosen by the directory if absent
      */
-    from?: string;
+    from_node?: string;
     /**
      * `reservations/0`
      */
@@ -11218,7 +13190,7 @@ export type ReplicaMoveCreate = {
     /**
      * The node that takes the replica or leadership
      */
-    to: string;
+    to_node: string;
 };
 
 /**
@@ -11269,7 +13241,7 @@ export type ReportPayments = {
     /**
      * `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
      */
-    paid_by: string;
+    payment_method: string;
     /**
      * The sum of the payments, in minor units.
      */
@@ -11489,6 +13461,7 @@ export type ReportTouristTax = {
  * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
  * - `change`: The change of the stay that waits for its payment, else the latest one.
  * - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+ * - `fee`: The fee of a cancellation, a no-show or an early departure.
  * - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
  * - `invoice_address`: Who receives the invoice.
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -11496,7 +13469,6 @@ export type ReportTouristTax = {
  * - `payment`: When it is paid, and what a hold waits for.
  * - `payout_due`: The credit that staff has to pay out, because it came from payments that the bank cannot refund. Only for staff, and omitted if
  * there is none.
- * - `penalty`: The fee of a cancellation, a no-show or an early departure.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
  * the hotel's day, because until then these can be undone.
  * - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
@@ -11553,10 +13525,11 @@ export type Reservation = {
      * The extras in the total. Omitted if there are none.
      */
     extras?: Array<BookedExtra>;
+    fee?: Money;
     fee_if_cancelled_now: Money;
     guest: ReservationGuest;
     /**
-     * The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+     * The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
      */
     guest_id?: string;
     /**
@@ -11592,7 +13565,6 @@ export type Reservation = {
      */
     payment_id?: string;
     payout_due?: Money;
-    penalty?: Money;
     /**
      * The promotion code whose discount the prices have.
      */
@@ -11645,6 +13617,10 @@ export type Reservation = {
      */
     taxes_at_hotel?: Array<TaxAtHotel>;
     /**
+     * Whether it was made with a test bank, or at a demo hotel.
+     */
+    test: boolean;
+    /**
      * The hotel's time zone.
      */
     time_zone: string;
@@ -11671,22 +13647,46 @@ export type Reservation = {
 /**
  * How to cancel a reservation.
  *
- * - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
- * guests and partners pay the fee that the policy sets.
+ * - `fee`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel,
+ * which by default keeps nothing; guests and partners pay the fee that the policy sets.
  */
 export type ReservationCancel = {
-    penalty?: Money;
+    fee?: Money;
+};
+
+/**
+ * The guest, a partner, a portal or the hotel cancelled a reservation.
+ */
+export type ReservationCancelledEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.cancelled';
 };
 
 /**
  * How to change a stay.
  *
- * - `penalty`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+ * - `fee`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
  * nothing.
  */
 export type ReservationChange = {
+    fee?: Money;
     /**
-     * Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+     * Only for the hotel, in place of `fee`: the guest pays the old price, and a fee or a discount makes up for the
      * difference. Tourist taxes follow the new stay. It needs `refunds:write`.
      */
     keep_price?: boolean;
@@ -11694,21 +13694,66 @@ export type ReservationChange = {
      * The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
      */
     offer: string;
-    penalty?: Money;
 };
 
 /**
  * The terms of an early departure.
  *
- * - `penalty`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+ * - `fee`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
  */
 export type ReservationCheckOut = {
+    fee?: Money;
     /**
-     * In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+     * In place of `fee`: the guest pays for all nights, without the tourist taxes of those that are left. After the
      * booked departure: the nights since cost nothing.
      */
     keep_price?: boolean;
-    penalty?: Money;
+};
+
+/**
+ * The guests of a reservation's first room have arrived.
+ */
+export type ReservationCheckedInEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.checked_in';
+};
+
+/**
+ * The last stay of a reservation has ended.
+ */
+export type ReservationCheckedOutEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.checked_out';
 };
 
 /**
@@ -11763,6 +13808,29 @@ export type ReservationConfirm = {
 };
 
 /**
+ * A reservation became confirmed, also because a check-in, a no-show or a cancellation was undone.
+ */
+export type ReservationConfirmedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.confirmed';
+};
+
+/**
  * A reservation to create.
  *
  * - `invoice_address`: Who receives the invoice.
@@ -11779,7 +13847,7 @@ export type ReservationCreate = {
     guest: Guest;
     invoice_address?: InvoiceAddress;
     /**
-     * The sealed offer. Required without `stays`.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
      */
     offer?: string;
     /**
@@ -11795,23 +13863,62 @@ export type ReservationCreate = {
      */
     return_url?: string;
     /**
-     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     stays?: Array<StayCreate>;
 };
 
 /**
- * Another end of an option, or another due date of a deposit. Send one of the two.
+ * Rooms were held, or a booking came from a portal or an import. If it is not held, the event of its status follows.
  */
-export type ReservationExtendDeadline = {
+export type ReservationCreatedEvent = {
     /**
-     * The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
+     * When it happened.
      */
-    deposit_due_on?: string;
+    created_at: string;
+    data: ReservationEventData;
     /**
-     * The last day of an open option, from today to the check-in date.
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
      */
-    option_until?: string;
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type ReservationEventData = {
+    object: EventReservation;
+};
+
+/**
+ * A hold ended without payment.
+ */
+export type ReservationExpiredEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.expired';
 };
 
 /**
@@ -11859,7 +13966,8 @@ export type ReservationGuest = {
  *
  * - `date_order`: The order in a date such as `01/02/2027`.
  * - `decimal_mark`: The sign before the decimals, which decides the meaning of `1,200`.
- * - `repeated_rows`: The meaning of rows with the same number, dates and room type.
+ * - `repeated_rows`: The meaning of rows with the same number, dates and room type. `rooms`: each is a room. The others make one stay of them:
+ * `instalments` adds their prices and payments, `payments` adds only their payments, and `copies` adds nothing.
  */
 export type ReservationImport = {
     /**
@@ -11931,7 +14039,7 @@ export type ReservationImportGuess = {
     /**
      * The lines of the file that it is about; empty for all.
      */
-    lines: Array<number>;
+    line_numbers: Array<number>;
 };
 
 /**
@@ -11959,7 +14067,7 @@ export type ReservationImportResult = {
      */
     overbooked_lines: Array<number>;
     /**
-     * The number of reservations that the property has already.
+     * The number of reservations that the hotel has already.
      */
     unchanged: number;
     /**
@@ -12029,6 +14137,29 @@ export type ReservationMessageCreate = {
 export type ReservationMessageStatus = 'queued' | 'sent' | 'failed' | (string & {});
 
 /**
+ * All stays of a reservation are no-shows.
+ */
+export type ReservationNoShowEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.no_show';
+};
+
+/**
  * A note for colleagues.
  */
 export type ReservationNote = {
@@ -12057,6 +14188,24 @@ export type ReservationNote = {
 /**
  * One page of a list.
  */
+export type ReservationNotePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ReservationNote>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * One page of a list.
+ */
 export type ReservationPage = {
     /**
      * The items of this page.
@@ -12077,10 +14226,10 @@ export type ReservationPage = {
  *
  * - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
  * `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
- * - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+ * - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `due_now`.
  * - `due`: The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
- * - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
- * - `request`: Present while a payment link that the guest was mailed is unpaid.
+ * - `due_now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+ * - `open_request`: Present while a payment link that the guest was mailed is unpaid.
  */
 export type ReservationPayment = {
     awaits?: HoldStep;
@@ -12090,12 +14239,12 @@ export type ReservationPayment = {
     card?: string;
     deposit?: UnpaidDeposit;
     due: PaymentDue;
+    due_now: Money;
     /**
      * The later charges of the saved card. Omitted if there are none.
      */
     later?: Array<ScheduledCharge>;
-    now: Money;
-    request?: PaymentRequest;
+    open_request?: PaymentRequest;
     /**
      * The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
      * `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
@@ -12124,7 +14273,7 @@ export type ReservationPortalCreate = {
 };
 
 /**
- * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
+ * A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor units.
  *
  * - `commission`: The portal's commission.
  * - `portal`: Present for a portal's booking.
@@ -12216,27 +14365,23 @@ export type ReservationRecordPage = {
 /**
  * The state of the refunds.
  *
- * - `amount`: The sum of the refunds with this `status`.
  * - `total`: The sum of all refunds, whatever their status is.
  */
 export type ReservationRefund = {
-    amount: Money;
+    /**
+     * The sum of the refunds with this `status`, in minor units.
+     */
+    amount: number;
+    /**
+     * The currency code (ISO 4217).
+     */
+    currency: string;
     /**
      * The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. `due_at_hotel` is credit from
      * payments that the hotel has taken itself, until staff refunds it. After a failure, see `attention` of the payment.
      */
     status: string;
     total: Money;
-};
-
-/**
- * Why a cancellation is taken back.
- */
-export type ReservationReinstate = {
-    /**
-     * It is kept as a note for staff.
-     */
-    reason?: string;
 };
 
 /**
@@ -12267,7 +14412,7 @@ export type ReservationStay = {
      */
     children: Array<number>;
     /**
-     * The record of `guest_name` at the property, like `guest_id` of the reservation.
+     * The record of `guest_name` at the hotel, like `guest_id` of the reservation.
      */
     guest_id?: string;
     /**
@@ -12275,7 +14420,7 @@ export type ReservationStay = {
      */
     guest_name?: string;
     /**
-     * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+     * `sty_…`. A change keeps the ids of the rooms that it keeps.
      */
     id: string;
     /**
@@ -12294,21 +14439,21 @@ export type ReservationStay = {
 };
 
 /**
- * The rooms to add.
+ * The rooms to book.
  */
 export type ReservationStaysCreate = {
     /**
-     * A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`. Required without `stays`.
      */
     offer?: string;
     /**
-     * In place of `offer`: up to ten offers, each with the name of its guest.
+     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     stays?: Array<StayCreate>;
 };
 
 /**
- * Changes to a reservation. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  *
  * - `guest`: Changes to the guest's details.
  * - `invoice_address`: Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
@@ -12332,9 +14477,41 @@ export type ReservationUpdate = {
 };
 
 /**
- * A circumstance that did not prevent a request.
+ * Any other change of a reservation, such as guest details, an extended hold or a refund.
  */
-export type ReservationWarning = 'no_room' | 'room_occupied' | 'room_dirty' | 'open_balance' | 'overbooked' | 'old_revision' | 'not_applied' | (string & {});
+export type ReservationUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: ReservationEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'reservation.updated';
+};
+
+/**
+ * A circumstance that did not prevent a request.
+ *
+ * - `code`: Its kind.
+ */
+export type ReservationWarning = {
+    code: ReservationWarningCode;
+};
+
+/**
+ * The kind of a warning.
+ */
+export type ReservationWarningCode = 'no_room' | 'room_occupied' | 'room_dirty' | 'open_balance' | 'overbooked' | 'old_revision' | 'not_applied' | (string & {});
 
 /**
  * The review of a stay.
@@ -12361,13 +14538,13 @@ export type Review = {
      */
     id: string;
     /**
-     * How the guest rates the stay, from 1 to 10.
-     */
-    rating: number;
-    /**
      * Why it is not published. Only for rejected reviews.
      */
     rejected_because?: string;
+    /**
+     * How the guest rates the stay, from 1 to 10.
+     */
+    score: number;
     status: ReviewStatus;
     /**
      * The check-out date.
@@ -12422,13 +14599,13 @@ export type ReviewCreate = {
     /**
      * How the guest rates the stay, from 1 to 10.
      */
-    rating: number;
+    score: number;
     /**
-     * The text.
+     * Plain text, unless the guest only rates the stay.
      */
     text?: string;
     /**
-     * The title.
+     * The title, if there is one.
      */
     title?: string;
 };
@@ -12467,7 +14644,7 @@ export type ReviewReject = {
 export type ReviewStatus = 'pending' | 'published' | 'rejected' | (string & {});
 
 /**
- * A numbered room on the property's business date.
+ * A numbered room on the hotel's business date.
  *
  * - `condition`: A check-out and each night in the room make it `dirty`.
  */
@@ -12560,13 +14737,116 @@ export type RoomConditionUpdate = {
  */
 export type RoomCreate = {
     /**
-     * As on the door. Unique in the property.
+     * As on the door. Unique in the hotel.
      */
     number: string;
     /**
      * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     room_type_id: string;
+};
+
+/**
+ * A numbered room was added.
+ */
+export type RoomCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RoomEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'room.created';
+};
+
+/**
+ * A numbered room was removed.
+ */
+export type RoomDeletedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RoomEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'room.deleted';
+};
+
+/**
+ * The object after the event.
+ */
+export type RoomEventData = {
+    object: EventRoom;
+};
+
+/**
+ * Something in a room that needs repair.
+ */
+export type RoomFault = {
+    /**
+     * The user or client that reported it.
+     */
+    by: string;
+    /**
+     * When it was reported.
+     */
+    created_at: string;
+    /**
+     * What is wrong. It identifies the fault in its room.
+     */
+    description: string;
+    /**
+     * The room.
+     */
+    room_id: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type RoomFaultPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<RoomFault>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Something in a room that needs repair.
+ */
+export type RoomFaultReport = {
+    /**
+     * What is wrong. It identifies the fault in its room.
+     */
+    description: string;
 };
 
 /**
@@ -12625,6 +14905,32 @@ export type RoomPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * The new rooms of two stays. Both are named, so that a repeat does not swap them back.
+ */
+export type RoomSwap = {
+    /**
+     * Its first night there. By default the first that is not over.
+     */
+    from?: string;
+    /**
+     * Its first night there. By default the first that is not over.
+     */
+    other_from?: string;
+    /**
+     * The new room of the other stay.
+     */
+    other_room_id: string;
+    /**
+     * The stay that gives up that room.
+     */
+    other_stay_id: string;
+    /**
+     * The new room of this stay.
+     */
+    room_id: string;
 };
 
 /**
@@ -12724,13 +15030,36 @@ export type RoomTypeCalendarUpdate = {
  */
 export type RoomUpdate = {
     /**
-     * As on the door. Unique in the property.
+     * As on the door. Unique in the hotel.
      */
     number?: string;
     /**
      * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     room_type_id?: string;
+};
+
+/**
+ * A room's number, type, condition or periods out of order changed.
+ */
+export type RoomUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: RoomEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'room.updated';
 };
 
 /**
@@ -12766,6 +15095,19 @@ export type RoomingListResult = {
 };
 
 /**
+ * Who pays new charges. A `guest` is the guest of each charge's stay.
+ *
+ * - `kind`: The lines of a `company` go to its account, and are no part of the reservation's balance.
+ */
+export type RoutingPayer = {
+    /**
+     * Of a `company`.
+     */
+    company_id?: string;
+    kind: PayerKind;
+};
+
+/**
  * A sale without a booking. It was charged and paid in one step.
  *
  * - `paid`: The money that was taken. It differs from `total` if cash was rounded.
@@ -12789,16 +15131,16 @@ export type Sale = {
      * The items that were sold.
      */
     lines: Array<SaleLine>;
+    paid: Money;
     /**
      * The code of its payment method.
      */
-    method: string;
+    payment_method: string;
+    reversal?: SaleReversal;
     /**
      * From 1, without gaps.
      */
-    number: number;
-    paid: Money;
-    reversal?: SaleReversal;
+    sale_number: number;
     /**
      * The taxes in its lines, by rate.
      */
@@ -12819,9 +15161,39 @@ export type SaleCreate = {
      */
     lines: Array<SaleLineCreate>;
     /**
-     * `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the property's `payment_methods`.
+     * `cash`, `card_terminal`, `bank_transfer`, or the `id` of one of the hotel's `payment_methods`.
      */
-    method: string;
+    payment_method: string;
+};
+
+/**
+ * A sale without a booking was recorded.
+ */
+export type SaleCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: SaleEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'sale.created';
+};
+
+/**
+ * The object after the event.
+ */
+export type SaleEventData = {
+    object: EventSale;
 };
 
 /**
@@ -12862,7 +15234,7 @@ export type SaleLineCreate = {
      */
     description?: string;
     /**
-     * One of the property's articles or extras, at its present price and with its tax.
+     * One of the hotel's articles or extras, at its present price and with its tax.
      */
     extra_id?: string;
     /**
@@ -12870,7 +15242,7 @@ export type SaleLineCreate = {
      */
     quantity?: number;
     /**
-     * The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the property's `taxes`.
+     * The rate of the tax in `unit_amount`: 0, or that of a VAT or sales tax in the hotel's `taxes`.
      */
     tax_percent?: number;
     /**
@@ -12930,23 +15302,54 @@ export type SaleReverse = {
 };
 
 /**
+ * A sale without a booking was reversed.
+ */
+export type SaleReversedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: SaleEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'sale.reversed';
+};
+
+/**
  * A charge of the saved card.
- *
- * - `amount`: A part of the balance. By default as much of `payment.now` as the guest has agreed to.
  */
 export type SavedCardCharge = {
-    amount?: Money;
+    /**
+     * A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
+     */
+    amount?: number;
 };
 
 /**
  * A later charge of the saved card. Without a card, the guest is mailed a payment link then.
  */
 export type ScheduledCharge = {
-    amount: Money;
+    /**
+     * The amount, in minor units.
+     */
+    amount: number;
     /**
      * When it is due.
      */
     at: string;
+    /**
+     * The currency code (ISO 4217).
+     */
+    currency: string;
 };
 
 /**
@@ -12979,11 +15382,11 @@ export type SeasonFactors = {
     /**
      * From January.
      */
-    months: Array<number>;
+    month_factors: Array<number>;
     /**
      * From Monday.
      */
-    weekdays: Array<number>;
+    weekday_factors: Array<number>;
 };
 
 /**
@@ -12994,11 +15397,11 @@ export type SeasonFactorsOrNull = {
     /**
      * From January.
      */
-    months: Array<number>;
+    month_factors: Array<number>;
     /**
      * From Monday.
      */
-    weekdays: Array<number>;
+    weekday_factors: Array<number>;
 } | null;
 
 /**
@@ -13010,9 +15413,9 @@ export type SeasonalAmount = {
      */
     amount: number;
     /**
-     * The name of one of the property's `seasons`, in place of dates and weekdays.
+     * The name of one of the hotel's `seasons`, in place of dates and weekdays.
      */
-    season?: string;
+    season_name?: string;
     /**
      * The first day or night.
      */
@@ -13039,15 +15442,16 @@ export type SecondFactorReset = {
 
 /**
  * An entry of the security log. It has ids and amounts only, and no names or addresses.
- *
- * - `amount`: The amount that was charged, given back, paid out or taken off a price
  */
 export type SecurityEntry = {
     /**
      * The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
      */
     actor?: string;
-    amount?: Money;
+    /**
+     * The amount that was charged, given back, paid out or taken off a price, in minor units
+     */
+    amount?: number;
     /**
      * The backup, if a node keeps it
      */
@@ -13060,6 +15464,10 @@ export type SecurityEntry = {
      * When it happened
      */
     created_at: string;
+    /**
+     * The currency of `amount` (ISO 4217)
+     */
+    currency?: string;
     /**
      * The release before an upgrade
      */
@@ -13158,7 +15566,7 @@ export type ServiceSettings = {
     /**
      * Replicas of each of its groups, if there are enough nodes
      */
-    replicas: number;
+    replica_count: number;
     /**
      * `reservations`
      */
@@ -13184,7 +15592,7 @@ export type ServiceSettingsUpdate = {
     /**
      * Replicas of each of its groups: 1, 3, 5 or 7
      */
-    replicas?: number;
+    replica_count?: number;
     /**
      * `reservations`
      */
@@ -13260,17 +15668,17 @@ export type SessionPage = {
  */
 export type SettingChange = {
     /**
+     * The new value
+     */
+    new_value: string;
+    /**
      * The old value
      */
-    from: string;
+    old_value: string;
     /**
      * `services.pdf.replicas`
      */
     setting: string;
-    /**
-     * The new value
-     */
-    to: string;
 };
 
 /**
@@ -13325,7 +15733,7 @@ export type SigningKeyPage = {
 export type SigningKeyPurpose = 'access_token' | 'id_token' | (string & {});
 
 /**
- * The staff of a property.
+ * The staff of a hotel.
  */
 export type Staff = {
     /**
@@ -13333,7 +15741,7 @@ export type Staff = {
      */
     invitations: Array<Invitation>;
     /**
-     * By name, without administrators and the staff of all properties
+     * By name, without administrators and the staff of all hotels
      */
     members: Array<StaffMember>;
     /**
@@ -13351,7 +15759,7 @@ export type StaffMember = {
      */
     email: string;
     /**
-     * The name that the property keeps
+     * The name that the hotel keeps
      */
     name: string;
     role: StaffRole;
@@ -13373,7 +15781,7 @@ export type StaffMemberUpdate = {
 };
 
 /**
- * The name that a property keeps for a colleague.
+ * The name that a hotel keeps for a colleague.
  */
 export type StaffName = {
     /**
@@ -13404,11 +15812,34 @@ export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housek
 /**
  * How to cancel one room.
  *
- * - `penalty`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+ * - `fee`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
  * that the room's policy sets.
  */
 export type StayCancel = {
-    penalty?: Money;
+    fee?: Money;
+};
+
+/**
+ * A stay was cancelled alone, or with its reservation while it was in house or had a door.
+ */
+export type StayCancelledEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: StayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'stay.cancelled';
 };
 
 /**
@@ -13416,9 +15847,9 @@ export type StayCancel = {
  *
  * - `discount_used`: The discounts that lapse with the nights that are given up. They are deducted from the refund.
  * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
+ * - `fee`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
  * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
- * - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
  * - `refundable`: The amount refunded to the guest.
  * - `status`: `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
  * stay.
@@ -13436,6 +15867,7 @@ export type StayChange = {
     check_out: string;
     discount_used?: Money;
     due_at_hotel?: Money;
+    fee?: Money;
     /**
      * The number of guests.
      */
@@ -13445,7 +15877,6 @@ export type StayChange = {
      */
     hold_expires_at?: string;
     payable: Money;
-    penalty?: Money;
     /**
      * The name of the rate plan.
      */
@@ -13468,6 +15899,52 @@ export type StayChange = {
  * How far a change is.
  */
 export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done' | (string & {});
+
+/**
+ * The guests of a room have arrived, or their check-out was undone.
+ */
+export type StayCheckedInEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: StayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'stay.checked_in';
+};
+
+/**
+ * The guests of a room have left.
+ */
+export type StayCheckedOutEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: StayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'stay.checked_out';
+};
 
 /**
  * An offer to book together with others.
@@ -13498,6 +15975,13 @@ export type StayDiscount = {
 };
 
 /**
+ * The object after the event.
+ */
+export type StayEventData = {
+    object: EventStay;
+};
+
+/**
  * A night in one room.
  */
 export type StayNight = {
@@ -13521,6 +16005,29 @@ export type StayNight = {
      * The room type.
      */
     room_type_id: string;
+};
+
+/**
+ * The guests of a room have not come.
+ */
+export type StayNoShowEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: StayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'stay.no_show';
 };
 
 /**
@@ -13568,13 +16075,36 @@ export type StayStatus = 'expected' | 'in_house' | 'departed' | 'cancelled' | 'n
  */
 export type StayUpdate = {
     /**
-     * Who sleeps there. Without it, the name is removed.
+     * Who sleeps there; null removes the name.
      */
-    guest_name?: string;
+    guest_name?: string | null;
     /**
      * The id of the stay.
      */
     id: string;
+};
+
+/**
+ * The doors of a stay changed, the day of a planned move began, or the stay is expected again.
+ */
+export type StayUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: StayEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'stay.updated';
 };
 
 /**
@@ -13586,6 +16116,10 @@ export type StripeAccount = {
      */
     ended_at?: string;
     /**
+     * Why the last comparison failed, if it did. After a 401, the account needs new keys.
+     */
+    error?: string;
+    /**
      * Whether the signing secret of that endpoint was entered. Until then, its events are refused.
      */
     has_webhook_secret: boolean;
@@ -13593,10 +16127,6 @@ export type StripeAccount = {
      * Stripe's id of the account.
      */
     id: string;
-    /**
-     * Why the last comparison failed, if it did. After a 401, the account needs new keys.
-     */
-    problem?: string;
     /**
      * The key for card forms.
      */
@@ -13665,7 +16195,7 @@ export type SurgeReview = {
 };
 
 /**
- * The rooms of a property, and their stays.
+ * The rooms of a hotel, and their stays.
  */
 export type TapeChart = {
     /**
@@ -13679,7 +16209,7 @@ export type TapeChart = {
     /**
      * By number.
      */
-    rooms: Array<Room>;
+    numbered_rooms: Array<Room>;
 };
 
 /**
@@ -13774,7 +16304,7 @@ export type TaxAtHotel = {
 export type TaxBase = 'price' | 'net' | 'compound' | (string & {});
 
 /**
- * The progress of the latest change of a property's taxes.
+ * The progress of the latest change of a hotel's taxes.
  */
 export type TaxChange = {
     /**
@@ -13839,7 +16369,7 @@ export type TaxRule = {
     applies_to?: PricePart;
     base?: TaxBase;
     /**
-     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+     * Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
      * Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
      */
     id?: string;
@@ -13943,7 +16473,7 @@ export type TemplateSummaryPage = {
 };
 
 /**
- * The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+ * The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
  */
 export type TestClock = {
     /**
@@ -13951,11 +16481,11 @@ export type TestClock = {
      */
     created_at: string;
     /**
-     * The property.
+     * The hotel.
      */
     hotel_id: string;
     /**
-     * The time at the property.
+     * The time at the hotel.
      */
     now: string;
 };
@@ -13975,7 +16505,7 @@ export type TestClockAdvance = {
  */
 export type TestClockCreate = {
     /**
-     * The property.
+     * The hotel.
      */
     hotel_id: string;
     /**
@@ -14036,7 +16566,7 @@ export type TouristTax = {
      */
     exempt_below_age?: number;
     /**
-     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+     * Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new name.
      * Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
      */
     id?: string;
@@ -14106,15 +16636,48 @@ export type TrialBalance = {
 
 /**
  * The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
- *
- * - `amount`: The part.
  */
 export type UnexplainedRefund = {
-    amount: Money;
+    /**
+     * The part, in minor units.
+     */
+    amount: number;
+    /**
+     * The currency code (ISO 4217).
+     */
+    currency: string;
     /**
      * The payment.
      */
     payment_id: string;
+};
+
+/**
+ * The charges of a reservation that are on no valid invoice.
+ */
+export type UninvoicedCharges = {
+    /**
+     * The booker and the guests who have any. The charges of a company are invoiced on its account.
+     */
+    payers: Array<UninvoicedPayer>;
+};
+
+/**
+ * The charges of one payer that are on no valid invoice.
+ *
+ * - `missing_detail`: The first detail that an invoice without a `buyer` would lack.
+ * - `simplified_total_max`: With `buyer_address`: the greatest total of a simplified invoice in the hotel's country.
+ * - `total`: Their sum.
+ */
+export type UninvoicedPayer = {
+    missing_detail?: InvoiceDetail;
+    payer: Payer;
+    simplified_total_max?: Money;
+    total: Balance;
+    /**
+     * Whether the automatic invoice was withheld, because it would have been invalid.
+     */
+    withheld: boolean;
 };
 
 /**
@@ -14139,20 +16702,58 @@ export type UninvoicedReservation = {
 };
 
 /**
+ * An event of a type that this version of the SDK does not know.
+ */
+export type UnknownEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: UnknownEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The type of the event.
+     */
+    type: UnknownEventType;
+};
+
+/**
+ * The data of an event of an unknown type.
+ */
+export type UnknownEventData = {
+    /**
+     * The object after the event, as it was sent.
+     */
+    object: unknown;
+};
+
+/**
  * A deposit that is due by a date.
- *
- * - `amount`: The part that is still unpaid.
  */
 export type UnpaidDeposit = {
     /**
      * The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
      */
     account_holder?: string;
-    amount: Money;
+    /**
+     * The part that is still unpaid, in minor units.
+     */
+    amount: number;
     /**
      * Its bank.
      */
     bic?: string;
+    /**
+     * The currency code (ISO 4217).
+     */
+    currency: string;
     /**
      * The last day to pay.
      */
@@ -14190,7 +16791,7 @@ export type User = {
     /**
      * Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
      */
-    hotels: Array<string>;
+    hotel_ids: Array<string>;
     /**
      * `usr_…`
      */
@@ -14242,6 +16843,59 @@ export type UserCreate = {
 };
 
 /**
+ * An account was opened.
+ */
+export type UserCreatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: UserEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'user.created';
+};
+
+/**
+ * An account was closed.
+ */
+export type UserDeletedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: UserEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'user.deleted';
+};
+
+/**
+ * The object after the event.
+ */
+export type UserEventData = {
+    object: EventUser;
+};
+
+/**
  * One page of a list.
  */
 export type UserPage = {
@@ -14268,7 +16922,7 @@ export type UserRolesUpdate = {
     /**
      * Whether the user is an administrator
      */
-    administrator?: boolean;
+    administrator: boolean;
     /**
      * The account's email address
      */
@@ -14276,18 +16930,14 @@ export type UserRolesUpdate = {
     /**
      * All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
      */
-    hotels?: Array<string>;
+    hotel_ids: Array<string>;
     role?: StaffRole;
 };
 
 /**
  * Changes. Absent members are unchanged.
- *
- * - `email`: A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
- * - `password`: A new password, with the current one
  */
 export type UserUpdate = {
-    email?: EmailUpdate;
     /**
      * The language of mails to you, a tag of BCP 47 such as `ja`
      */
@@ -14296,7 +16946,29 @@ export type UserUpdate = {
      * A new name
      */
     name?: string;
-    password?: PasswordUpdate;
+};
+
+/**
+ * An account changed.
+ */
+export type UserUpdatedEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: UserEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'user.updated';
 };
 
 /**
@@ -14453,6 +17125,13 @@ export type WebhookEndpointCreate = {
 };
 
 /**
+ * The object after the event.
+ */
+export type WebhookEndpointEventData = {
+    object: EventWebhookEndpoint;
+};
+
+/**
  * One page of a list.
  */
 export type WebhookEndpointPage = {
@@ -14474,6 +17153,29 @@ export type WebhookEndpointPage = {
  * Whether an endpoint gets events.
  */
 export type WebhookEndpointStatus = 'enabled' | 'disabled' | (string & {});
+
+/**
+ * The owner of a webhook endpoint requested a test.
+ */
+export type WebhookEndpointTestEvent = {
+    /**
+     * When it happened.
+     */
+    created_at: string;
+    data: WebhookEndpointEventData;
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    id: string;
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    test: boolean;
+    /**
+     * The event type.
+     */
+    type: 'webhook_endpoint.test';
+};
 
 /**
  * Changes. Absent members are unchanged.
@@ -14511,14 +17213,16 @@ export type WebhookEndpointUpdate = {
 export type Weekday = 'monday' | 'tuesday' | 'wednesday' | 'thursday' | 'friday' | 'saturday' | 'sunday';
 
 /**
- * A part of a guest's balance that the property gives up.
+ * A part of a guest's balance that the hotel gives up.
  *
- * - `amount`: At most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
  * - `kind`: The expense.
  * - `payer`: The booker or a guest. By default the only one with a balance, or else the booker.
  */
 export type WriteOffCreate = {
-    amount: Money;
+    /**
+     * In minor units, and at most the amount that the payer owes. For `rounding` it can be a part of their credit instead.
+     */
+    amount: number;
     kind: WriteOffKind;
     payer?: Payer;
     /**
@@ -14602,7 +17306,7 @@ export type ListAuditQuery = {
 };
 
 /**
- * Query parameters of `cluster.listBackups`.
+ * Query parameters of `backups.list`.
  */
 export type ListBackupsQuery = {
     /**
@@ -14636,7 +17340,7 @@ export type ConfigureClusterQuery = {
 };
 
 /**
- * Query parameters of `cluster.listGroups`.
+ * Query parameters of `groups.list`.
  */
 export type ListGroupsQuery = {
     /**
@@ -14664,7 +17368,7 @@ export type GetClusterHistoryQuery = {
 };
 
 /**
- * Query parameters of `cluster.listMoves`.
+ * Query parameters of `moves.list`.
  */
 export type ListMovesQuery = {
     /**
@@ -14686,7 +17390,7 @@ export type ListMovesQuery = {
 };
 
 /**
- * Query parameters of `cluster.listNodes`.
+ * Query parameters of `nodes.list`.
  */
 export type ListNodesQuery = {
     /**
@@ -14700,7 +17404,7 @@ export type ListNodesQuery = {
 };
 
 /**
- * Query parameters of `cluster.decommissionNode`.
+ * Query parameters of `nodes.decommission`.
  */
 export type DecommissionNodeQuery = {
     /**
@@ -14710,7 +17414,7 @@ export type DecommissionNodeQuery = {
 };
 
 /**
- * Query parameters of `cluster.drainNode`.
+ * Query parameters of `nodes.drain`.
  */
 export type DrainNodeQuery = {
     /**
@@ -14745,7 +17449,7 @@ export type RebalanceClusterQuery = {
 };
 
 /**
- * Query parameters of `cluster.beginUpgrade`.
+ * Query parameters of `upgrades.begin`.
  */
 export type BeginUpgradeQuery = {
     /**
@@ -14829,71 +17533,9 @@ export type ListFindingsQuery = {
  */
 export type ListHotelsQuery = {
     /**
-     * The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text
-     * selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
+     * Only if changed at or after this instant.
      */
-    city?: string;
-    /**
-     * A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
-     */
-    near?: string;
-    /**
-     * The radius around `near`, in kilometres. The default is 25.
-     */
-    radius_km?: number;
-    /**
-     * The check-in date. Requires `check_out`.
-     */
-    check_in?: string;
-    /**
-     * The check-out date, at most 60 nights after `check_in`.
-     */
-    check_out?: string;
-    /**
-     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
-     * there are more rooms.
-     */
-    guests?: number;
-    /**
-     * In place of `guests`: the number of adults, to which the `children` are added.
-     */
-    adults?: number;
-    /**
-     * The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
-     */
-    children?: string;
-    /**
-     * The number of rooms, all of one room type.
-     */
-    rooms?: number;
-    /**
-     * The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest price of
-     * a night.
-     */
-    min_price?: number;
-    /**
-     * The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest price
-     * of a night.
-     */
-    max_price?: number;
-    /**
-     * The accepted numbers of stars, separated by commas, such as `4,5`.
-     */
-    stars?: string;
-    /**
-     * The required amenities, separated by commas, such as `wifi,pool`.
-     */
-    amenities?: string;
-    /**
-     * Whether only offers are considered whose cancellation is free until a later time than now. Without dates, hotels with such
-     * a rate plan are returned.
-     */
-    free_cancellation?: boolean;
-    /**
-     * Whether the response has `count`, the number of hotels on all pages.
-     */
-    count?: boolean;
-    sort?: HotelSort;
+    updated_since?: string;
     /**
      * The maximum number of items of the page.
      */
@@ -14905,7 +17547,708 @@ export type ListHotelsQuery = {
 };
 
 /**
- * Query parameters of `hotels.listOffers`.
+ * Query parameters of `hotels.update`.
+ */
+export type UpdateHotelQuery = {
+    /**
+     * If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `books.listAdjustments`.
+ */
+export type ListAdjustmentsQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Only those of this user or client
+     */
+    by?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `books.getAdjustmentsCsv`.
+ */
+export type GetAdjustmentsCsvQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Only those of this user or client
+     */
+    by?: string;
+};
+
+/**
+ * Query parameters of `calendars.getAri`.
+ */
+export type GetAriQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listArrivals`.
+ */
+export type ListArrivalsQuery = {
+    /**
+     * The hotel's local date
+     */
+    date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `blocks.list`.
+ */
+export type ListBlocksQuery = {
+    /**
+     * Only those whose last night is this one or a later one
+     */
+    from?: string;
+    /**
+     * Only those whose first night is this one or an earlier one
+     */
+    to?: string;
+    /**
+     * Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `blocks.listReservations`.
+ */
+export type ListBlockReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `blocks.importRoomingList`.
+ */
+export type ImportRoomingListQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the list would have
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `books.get`.
+ */
+export type GetBooksQuery = {
+    /**
+     * The first of the closed days; by default 30 days before `to`
+     */
+    from?: string;
+    /**
+     * The last of the closed days; by default the last that is closed
+     */
+    to?: string;
+};
+
+/**
+ * Query parameters of `books.getArchive`.
+ */
+export type GetBooksArchiveQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Leaves out the PDFs of invoices, which take most of the time
+     */
+    without_pdfs?: boolean;
+};
+
+/**
+ * Query parameters of `calendars.getForHotel`.
+ */
+export type GetHotelCalendarQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `calendars.setForHotel`.
+ */
+export type SetHotelCalendarQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the update would have
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `calendars.listChanges`.
+ */
+export type ListCalendarChangesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cashBook.getDay`.
+ */
+export type GetCashDayQuery = {
+    /**
+     * The business date; by default the present one
+     */
+    date?: string;
+};
+
+/**
+ * Query parameters of `cashBook.listEntries`.
+ */
+export type ListCashEntriesQuery = {
+    /**
+     * The business date; by default the present one
+     */
+    date?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `channelConnections.preview`.
+ */
+export type PreviewChannelConnectionQuery = {
+    /**
+     * The first night; today by default. The preview stays within the nights that are sent.
+     */
+    from?: string;
+};
+
+/**
+ * Query parameters of `channelMessages.list`.
+ */
+export type ListChannelMessagesQuery = {
+    status?: ChannelMessageStatus;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `clients.listForHotel`.
+ */
+export type ListHotelClientsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `calendarFeeds.listClosures`.
+ */
+export type ListClosuresQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `companies.list`.
+ */
+export type ListCompaniesQuery = {
+    /**
+     * Only if changed at or after this instant
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `companies.getCommission`.
+ */
+export type GetCompanyCommissionQuery = {
+    /**
+     * The first date
+     */
+    from: string;
+    /**
+     * The last date, included; at most 731 days later
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `companies.getStatement`.
+ */
+export type GetCompanyStatementQuery = {
+    /**
+     * The first date
+     */
+    from: string;
+    /**
+     * The last date, included; at most 731 days later
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listDepartures`.
+ */
+export type ListDeparturesQuery = {
+    /**
+     * The hotel's local date
+     */
+    date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listDeposits`.
+ */
+export type ListDepositsQuery = {
+    /**
+     * Only those that were due before the hotel's business date
+     */
+    overdue?: boolean;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `doorAccess.list`.
+ */
+export type ListDoorAccessQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `enquiries.list`.
+ */
+export type ListEnquiriesQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `exports.listInvoices`.
+ */
+export type ExportInvoicesQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `exports.listRecords`.
+ */
+export type ExportRecordsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `exports.listReservations`.
+ */
+export type ExportReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `extras.list`.
+ */
+export type ListExtrasQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `calendarFeeds.list`.
+ */
+export type ListCalendarFeedsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `folios.listLines`.
+ */
+export type ListFolioLinesQuery = {
+    /**
+     * Only with this `date` or a later one
+     */
+    from?: string;
+    /**
+     * Only with this `date` or an earlier one
+     */
+    to?: string;
+    /**
+     * Only if posted at or after this instant, or if its invoice has changed since
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `guests.list`.
+ */
+export type ListGuestsQuery = {
+    /**
+     * The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
+     * or international form, the email address, a booking number, or the room of a guest in house
+     */
+    q?: string;
+    /**
+     * Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of records:
+     * only `exportPersonalData` and `erasePersonalData` take them
+     */
+    in_register?: boolean;
+    /**
+     * Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or `in_register`
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `guests.listNotes`.
+ */
+export type ListGuestNotesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `guests.listReservations`.
+ */
+export type ListGuestReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `housekeeping.getHeadCounts`.
+ */
+export type GetHeadCountsQuery = {
+    /**
+     * The date on which the night begins
+     */
+    date: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listInHouse`.
+ */
+export type ListInHouseQuery = {
+    /**
+     * The hotel's local date
+     */
+    date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `invoices.list`.
+ */
+export type ListInvoicesQuery = {
+    /**
+     * Only those with an open amount
+     */
+    only_open?: boolean;
+    /**
+     * Only if issued on or after this date
+     */
+    from?: string;
+    /**
+     * Only if issued on or before this date
+     */
+    to?: string;
+    /**
+     * Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `books.listJournalEntries`.
+ */
+export type ListJournalEntriesQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+    /**
+     * Also the entries that the open day has so far
+     */
+    preview?: boolean;
+    /**
+     * The maximum number of items of the page; 1,000 by default
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `books.getJournalBeancount`.
+ */
+export type GetJournalBeancountQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `books.getJournalCsv`.
+ */
+export type GetJournalCsvQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `books.getJournalDatev`.
+ */
+export type GetJournalDatevQuery = {
+    /**
+     * The first day
+     */
+    from: string;
+    /**
+     * The last day, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `books.listLedgerBalances`.
+ */
+export type ListLedgerBalancesQuery = {
+    /**
+     * The day at whose end the balances are taken; by default the open day so far
+     */
+    date?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `offers.list`.
  */
 export type ListOffersQuery = {
     /**
@@ -14982,7 +18325,67 @@ export type ListOffersQuery = {
 };
 
 /**
- * Query parameters of `hotels.listNightPrices`.
+ * Query parameters of `frontDesk.listOptions`.
+ */
+export type ListOptionsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listOverdueArrivals`.
+ */
+export type ListOverdueArrivalsQuery = {
+    /**
+     * The hotel's local date
+     */
+    date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listPaymentRequests`.
+ */
+export type ListPaymentRequestsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `photos.list`.
+ */
+export type ListPhotosQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `offers.listNightPrices`.
  */
 export type ListNightPricesQuery = {
     /**
@@ -15013,9 +18416,408 @@ export type ListNightPricesQuery = {
 };
 
 /**
- * Query parameters of `hotels.listReviews`.
+ * Query parameters of `promotionCodes.list`.
+ */
+export type ListPromotionCodesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.listRegister`.
+ */
+export type ListRegisterQuery = {
+    /**
+     * The first date of arrival
+     */
+    from: string;
+    /**
+     * The last date of arrival, included
+     */
+    to: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.getRegisterCsv`.
+ */
+export type GetRegisterCsvQuery = {
+    /**
+     * The first date of arrival
+     */
+    from: string;
+    /**
+     * The last date of arrival, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `reports.getPerformance`.
+ */
+export type GetPerformanceReportQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `reports.getPerformanceCsv`.
+ */
+export type GetPerformanceReportCsvQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `reports.getSummary`.
+ */
+export type GetSummaryReportQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `reports.getSummaryCsv`.
+ */
+export type GetSummaryReportCsvQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+    table?: ReportTable;
+};
+
+/**
+ * Query parameters of `reports.getDocument`.
+ */
+export type GetReportDocumentQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `reservations.listForHotel`.
+ */
+export type ListHotelReservationsQuery = {
+    date_type?: BookingDateType;
+    /**
+     * The first date
+     */
+    from?: string;
+    /**
+     * The last date, included
+     */
+    to?: string;
+    status?: ReservationStatus;
+    /**
+     * Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+     */
+    source?: string;
+    /**
+     * Only of this company
+     */
+    company_id?: string;
+    /**
+     * Only pick-ups of this block
+     */
+    block_id?: string;
+    /**
+     * Only if changed at or after this instant, in the order of the changes
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `reservations.getCsvForHotel`.
+ */
+export type GetHotelReservationsCsvQuery = {
+    date_type?: BookingDateType;
+    /**
+     * The first date
+     */
+    from?: string;
+    /**
+     * The last date, included
+     */
+    to?: string;
+    status?: ReservationStatus;
+    /**
+     * Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+     */
+    source?: string;
+    /**
+     * Only of this company
+     */
+    company_id?: string;
+    /**
+     * Only pick-ups of this block
+     */
+    block_id?: string;
+};
+
+/**
+ * Query parameters of `reservations.importAll`.
+ */
+export type ImportReservationsQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the import would have
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `reviews.list`.
  */
 export type ListReviewsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `housekeeping.listRoomFaults`.
+ */
+export type ListRoomFaultsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `roomTypes.list`.
+ */
+export type ListRoomTypesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `calendars.getForRoomType`.
+ */
+export type GetCalendarQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `calendars.setForRoomType`.
+ */
+export type SetCalendarQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the update would have
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `ratePlans.list`.
+ */
+export type ListRatePlansQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `rooms.list`.
+ */
+export type ListRoomsQuery = {
+    /**
+     * Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `rooms.getCalendar`.
+ */
+export type GetRoomCalendarQuery = {
+    /**
+     * The secret in the address of the feed
+     */
+    key?: string;
+    /**
+     * The feed of the portal that reads it, as in that feed's `calendar_url`
+     */
+    feed_id?: string;
+};
+
+/**
+ * Query parameters of `sales.list`.
+ */
+export type ListSalesQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `securityLog.listForHotel`.
+ */
+export type ListHotelSecurityEntriesQuery = {
+    /**
+     * Only entries of this kind
+     */
+    kind?: string;
+    /**
+     * Only actions of this user, OAuth client or service
+     */
+    actor?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `stays.list`.
+ */
+export type ListStaysQuery = {
+    status?: StayStatus;
+    /**
+     * Only in the room with this number on its door. Case is ignored.
+     */
+    room_number?: string;
+    /**
+     * Only with this date of departure, for the statuses `in_house` and `departed`. By default all that are in house are listed, or
+     * those that have departed on the hotel's business date.
+     */
+    check_out?: string;
+    /**
+     * Only with this check-in date, for the other statuses. By default the hotel's business date.
+     */
+    check_in?: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `frontDesk.getTapeChart`.
+ */
+export type GetTapeChartQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `books.getTrialBalance`.
+ */
+export type GetTrialBalanceQuery = {
+    /**
+     * The day at whose end the balances are taken; by default the open day so far
+     */
+    date?: string;
+};
+
+/**
+ * Query parameters of `invoices.listUninvoicedReservations`.
+ */
+export type ListUninvoicedReservationsQuery = {
     /**
      * The maximum number of items of the page.
      */
@@ -15083,986 +18885,11 @@ export type ListPaymentsQuery = {
 };
 
 /**
- * Query parameters of `payments.listCreditNotes`.
+ * Query parameters of `refunds.listReceipts`.
  */
-export type ListCreditNotesQuery = {
+export type ListRefundReceiptsQuery = {
     /**
      * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.list`.
- */
-export type ListPropertiesQuery = {
-    /**
-     * Only if changed at or after this instant.
-     */
-    updated_since?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.update`.
- */
-export type UpdatePropertyQuery = {
-    /**
-     * If true, nothing changes: the response shows the property as it would be, and the reservations that would get other taxes
-     */
-    dry_run?: boolean;
-};
-
-/**
- * Query parameters of `properties.listAdjustments`.
- */
-export type ListAdjustmentsQuery = {
-    /**
-     * The first day
-     */
-    from: string;
-    /**
-     * The last day, included
-     */
-    to: string;
-    /**
-     * Only those of this user or client
-     */
-    by?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getAdjustmentsCsv`.
- */
-export type GetAdjustmentsCsvQuery = {
-    /**
-     * The first day
-     */
-    from: string;
-    /**
-     * The last day, included
-     */
-    to: string;
-    /**
-     * Only those of this user or client
-     */
-    by?: string;
-};
-
-/**
- * Query parameters of `properties.getAri`.
- */
-export type GetAriQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.listArrivals`.
- */
-export type ListArrivalsQuery = {
-    /**
-     * The hotel's local date
-     */
-    date: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listBlocks`.
- */
-export type ListBlocksQuery = {
-    /**
-     * Only those whose last night is this one or a later one
-     */
-    from?: string;
-    /**
-     * Only those whose first night is this one or an earlier one
-     */
-    to?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listBlockReservations`.
- */
-export type ListBlockReservationsQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.importRoomingList`.
- */
-export type ImportRoomingListQuery = {
-    /**
-     * If true, nothing changes: the response is the result that the list would have
-     */
-    dry_run?: boolean;
-};
-
-/**
- * Query parameters of `properties.getBooks`.
- */
-export type GetBooksQuery = {
-    /**
-     * The first of the closed days; by default 30 days before `to`
-     */
-    from?: string;
-    /**
-     * The last of the closed days; by default the last that is closed
-     */
-    to?: string;
-};
-
-/**
- * Query parameters of `properties.getBooksArchive`.
- */
-export type GetBooksArchiveQuery = {
-    /**
-     * The first day
-     */
-    from: string;
-    /**
-     * The last day, included
-     */
-    to: string;
-    /**
-     * Leaves out the PDFs of invoices, which take most of the time
-     */
-    without_pdfs?: boolean;
-};
-
-/**
- * Query parameters of `properties.getCalendars`.
- */
-export type GetPropertyCalendarQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.listCalendarChanges`.
- */
-export type ListCalendarChangesQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getCashDay`.
- */
-export type GetCashDayQuery = {
-    /**
-     * The business date; by default the present one
-     */
-    date?: string;
-};
-
-/**
- * Query parameters of `properties.listCashEntries`.
- */
-export type ListCashEntriesQuery = {
-    /**
-     * The business date; by default the present one
-     */
-    date?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.previewChannelConnection`.
- */
-export type PreviewChannelConnectionQuery = {
-    /**
-     * The first night; today by default. The preview stays within the nights that are sent.
-     */
-    from?: string;
-};
-
-/**
- * Query parameters of `properties.listChannelMessages`.
- */
-export type ListChannelMessagesQuery = {
-    status?: ChannelMessageStatus;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listClosures`.
- */
-export type ListClosuresQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listCompanies`.
- */
-export type ListCompaniesQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getCompanyCommission`.
- */
-export type GetCompanyCommissionQuery = {
-    /**
-     * The first date
-     */
-    from: string;
-    /**
-     * The last date, included; at most 731 days later
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.getCompanyStatement`.
- */
-export type GetCompanyStatementQuery = {
-    /**
-     * The first date
-     */
-    from: string;
-    /**
-     * The last date, included; at most 731 days later
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.listDepartures`.
- */
-export type ListDeparturesQuery = {
-    /**
-     * The hotel's local date
-     */
-    date: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listDeposits`.
- */
-export type ListDepositsQuery = {
-    /**
-     * Only those that were due before the hotel's business date
-     */
-    overdue?: boolean;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listEnquiries`.
- */
-export type ListEnquiriesQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.exportInvoices`.
- */
-export type ExportInvoicesQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.exportRecords`.
- */
-export type ExportRecordsQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.exportReservations`.
- */
-export type ExportReservationsQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listExtras`.
- */
-export type ListExtrasQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listCalendarFeeds`.
- */
-export type ListCalendarFeedsQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listFolioLines`.
- */
-export type ListFolioLinesQuery = {
-    /**
-     * Only with this `date` or a later one
-     */
-    from?: string;
-    /**
-     * Only with this `date` or an earlier one
-     */
-    to?: string;
-    /**
-     * Only if posted at or after this instant, or if its invoice has changed since
-     */
-    updated_since?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listGuests`.
- */
-export type ListGuestsQuery = {
-    /**
-     * The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
-     * or international form, the email address, a booking number, or the room of a guest in house
-     */
-    q?: string;
-    /**
-     * Finds people in the guest register by the name in `q` instead, companions included. Their ids are not those of records:
-     * only `exportPersonalData` and `erasePersonalData` take them
-     */
-    in_register?: boolean;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listGuestNotes`.
- */
-export type ListGuestNotesQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listGuestReservations`.
- */
-export type ListGuestReservationsQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listInHouse`.
- */
-export type ListInHouseQuery = {
-    /**
-     * The hotel's local date
-     */
-    date: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listInvoices`.
- */
-export type ListInvoicesQuery = {
-    /**
-     * Only those with an open amount
-     */
-    only_open?: boolean;
-    /**
-     * Only if issued on or after this date
-     */
-    from?: string;
-    /**
-     * Only if issued on or before this date
-     */
-    to?: string;
-    /**
-     * Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
-     */
-    updated_since?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listJournalEntries`.
- */
-export type ListJournalEntriesQuery = {
-    /**
-     * The first day
-     */
-    from: string;
-    /**
-     * The last day, included
-     */
-    to: string;
-    /**
-     * Also the entries that the open day has so far. Not with `format`
-     */
-    preview?: boolean;
-    format?: JournalFormat;
-    /**
-     * The maximum number of items of the page; 1,000 by default
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listLedgerBalances`.
- */
-export type ListLedgerBalancesQuery = {
-    /**
-     * The day at whose end the balances are taken; by default the open day so far
-     */
-    date?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listOptions`.
- */
-export type ListOptionsQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listOverdueArrivals`.
- */
-export type ListOverdueArrivalsQuery = {
-    /**
-     * The hotel's local date
-     */
-    date: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listPaymentRequests`.
- */
-export type ListPaymentRequestsQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listPhotos`.
- */
-export type ListPropertyPhotosQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listPromotionCodes`.
- */
-export type ListPromotionCodesQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listRegister`.
- */
-export type ListRegisterQuery = {
-    /**
-     * The first date of arrival
-     */
-    from: string;
-    /**
-     * The last date of arrival, included
-     */
-    to: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getPerformanceReport`.
- */
-export type GetPerformanceReportQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.getSummaryReport`.
- */
-export type GetSummaryReportQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-    table?: ReportTable;
-};
-
-/**
- * Query parameters of `properties.getReportDocument`.
- */
-export type GetReportDocumentQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.listReservations`.
- */
-export type ListPropertyReservationsQuery = {
-    date_type?: BookingDateType;
-    /**
-     * The first date
-     */
-    from?: string;
-    /**
-     * The last date, included
-     */
-    to?: string;
-    status?: ReservationStatus;
-    /**
-     * Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
-     */
-    source?: string;
-    /**
-     * Only of this company
-     */
-    company_id?: string;
-    /**
-     * Only pick-ups of this block
-     */
-    block_id?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.importReservations`.
- */
-export type ImportReservationsQuery = {
-    /**
-     * If true, nothing changes: the response is the result that the import would have
-     */
-    dry_run?: boolean;
-};
-
-/**
- * Query parameters of `properties.listRoomTypes`.
- */
-export type ListRoomTypesQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getCalendar`.
- */
-export type GetCalendarQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.listRatePlans`.
- */
-export type ListRatePlansQuery = {
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listRooms`.
- */
-export type ListRoomsQuery = {
-    /**
-     * Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
-     */
-    updated_since?: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getRoomCalendar`.
- */
-export type GetRoomCalendarQuery = {
-    /**
-     * The secret in the address of the feed
-     */
-    key?: string;
-    /**
-     * The feed of the portal that reads it, as in that feed's `calendar_url`
-     */
-    feed_id?: string;
-};
-
-/**
- * Query parameters of `properties.listSales`.
- */
-export type ListSalesQuery = {
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listSecurityEntries`.
- */
-export type ListPropertySecurityEntriesQuery = {
-    /**
-     * Only entries of this kind
-     */
-    kind?: string;
-    /**
-     * Only actions of this user, OAuth client or service
-     */
-    actor?: string;
-    /**
-     * The maximum number of items of the page.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.listStays`.
- */
-export type ListStaysQuery = {
-    status?: StayStatus;
-    /**
-     * Only in the room with this number on its door. Case is ignored.
-     */
-    room_number?: string;
-    /**
-     * The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default, all that are in
-     * house are listed, and for other statuses the hotel's business date counts.
-     */
-    date?: string;
-    /**
-     * The maximum number of items of the page. If omitted, the page has all items.
-     */
-    limit?: number;
-    /**
-     * The `next_cursor` of the previous page. Valid for the same filters and order only.
-     */
-    cursor?: string;
-};
-
-/**
- * Query parameters of `properties.getTapeChart`.
- */
-export type GetTapeChartQuery = {
-    /**
-     * The first night
-     */
-    from: string;
-    /**
-     * The last night, included
-     */
-    to: string;
-};
-
-/**
- * Query parameters of `properties.getTrialBalance`.
- */
-export type GetTrialBalanceQuery = {
-    /**
-     * The day at whose end the balances are taken; by default the open day so far
-     */
-    date?: string;
-};
-
-/**
- * Query parameters of `properties.listUninvoicedReservations`.
- */
-export type ListUninvoicedReservationsQuery = {
-    /**
-     * The maximum number of items of the page.
      */
     limit?: number;
     /**
@@ -16118,11 +18945,21 @@ export type GetReservationQuery = {
 };
 
 /**
- * Query parameters of `reservations.getBill`.
+ * Query parameters of `folios.agreePrice`.
+ */
+export type AgreePriceQuery = {
+    /**
+     * If true, nothing changes: the response shows the difference
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `folios.getBill`.
  */
 export type GetBillQuery = {
     /**
-     * `booker`, which is the default. For staff also `guest-` with the id of a stay, or the id of a company
+     * `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
      */
     payer?: string;
 };
@@ -16148,7 +18985,7 @@ export type ChangeReservationQuery = {
 };
 
 /**
- * Query parameters of `reservations.checkOut`.
+ * Query parameters of `frontDesk.checkOut`.
  */
 export type CheckOutQuery = {
     /**
@@ -16168,7 +19005,7 @@ export type GetConfirmationQuery = {
 };
 
 /**
- * Query parameters of `reservations.getFolio`.
+ * Query parameters of `folios.get`.
  */
 export type GetFolioQuery = {
     /**
@@ -16192,7 +19029,7 @@ export type ListReservationHistoryQuery = {
 };
 
 /**
- * Query parameters of `reservations.listInvoices`.
+ * Query parameters of `invoices.listForReservation`.
  */
 export type ListReservationInvoicesQuery = {
     /**
@@ -16206,7 +19043,21 @@ export type ListReservationInvoicesQuery = {
 };
 
 /**
- * Query parameters of `reservations.cancelStay`.
+ * Query parameters of `reservationNotes.list`.
+ */
+export type ListReservationNotesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `stays.cancel`.
  */
 export type CancelStayQuery = {
     /**
@@ -16216,7 +19067,7 @@ export type CancelStayQuery = {
 };
 
 /**
- * Query parameters of `reservations.checkOutStay`.
+ * Query parameters of `stays.checkOut`.
  */
 export type CheckOutStayQuery = {
     /**
@@ -16229,6 +19080,86 @@ export type CheckOutStayQuery = {
  * Query parameters of `reviews.listPending`.
  */
 export type ListPendingReviewsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `search.listHotels`.
+ */
+export type SearchHotelsQuery = {
+    /**
+     * The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text
+     * selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
+     */
+    city?: string;
+    /**
+     * A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+     */
+    near?: string;
+    /**
+     * The radius around `near`, in kilometres. The default is 25.
+     */
+    radius_km?: number;
+    /**
+     * The check-in date. Requires `check_out`.
+     */
+    check_in?: string;
+    /**
+     * The check-out date, at most 60 nights after `check_in`.
+     */
+    check_out?: string;
+    /**
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
+     * there are more rooms.
+     */
+    guests?: number;
+    /**
+     * In place of `guests`: the number of adults, to which the `children` are added.
+     */
+    adults?: number;
+    /**
+     * The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
+     */
+    children?: string;
+    /**
+     * The number of rooms, all of one room type.
+     */
+    rooms?: number;
+    /**
+     * The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest price of
+     * a night.
+     */
+    min_price?: number;
+    /**
+     * The highest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the highest price
+     * of a night.
+     */
+    max_price?: number;
+    /**
+     * The accepted numbers of stars, separated by commas, such as `4,5`.
+     */
+    stars?: string;
+    /**
+     * The required amenities, separated by commas, such as `wifi,pool`.
+     */
+    amenities?: string;
+    /**
+     * Whether only offers are considered whose cancellation is free until a later time than now. Without dates, hotels with such
+     * a rate plan are returned.
+     */
+    free_cancellation?: boolean;
+    /**
+     * Whether the response has `count`, the number of hotels on all pages.
+     */
+    count?: boolean;
+    sort?: HotelSort;
     /**
      * The maximum number of items of the page.
      */
@@ -16367,3 +19298,7 @@ export type ListWebhookDeliveriesQuery = {
      */
     cursor?: string;
 };
+
+/** Any string that is not a known type of event. It equals no literal, so that comparing `type` narrows an event. */
+declare enum UnknownEventType { Other = 'any.other' }
+export type { UnknownEventType };

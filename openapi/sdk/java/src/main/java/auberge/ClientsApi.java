@@ -58,6 +58,26 @@ public final class ClientsApi {
     }
 
     /**
+     * Create a client for a hotel.
+     *
+     * It gets tokens with {@code client_credentials}, and has its scopes at this hotel only. Your token must have each of
+     * them. The response contains the secret, which cannot be read again. A hotel has at most 50 clients.
+     *
+     * The reply is a secret, so {@code Idempotency-Key} is refused.
+     *
+     * Scope: {@code staff:write}.
+     */
+    public OAuthClientCredentials createForHotel(String hotelId, HotelClientCreate body) {
+        return createForHotel(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public OAuthClientCredentials createForHotel(String hotelId, HotelClientCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/hotels/{hotel_id}/clients", List.of(hotelId), null, body, false), options,
+                OAuthClientCredentials.class);
+    }
+
+    /**
      * Get a client.
      *
      * Without its secret, which is stored as a hash only.
@@ -71,6 +91,35 @@ public final class ClientsApi {
     /** The same with options for this request. */
     public OAuthClient get(String clientId, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/clients/{client_id}", List.of(clientId), null, null, false), options, OAuthClient.class);
+    }
+
+    /**
+     * List the clients of a hotel.
+     *
+     * The oldest first, without those that are revoked. A client that an operator has created is listed if it works
+     * for this hotel alone, with scopes that a manager can give.
+     *
+     * Scope: {@code staff:read} or {@code staff:write}.
+     */
+    public OAuthClientPage listForHotel(String hotelId) {
+        return listForHotel(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public OAuthClientPage listForHotel(String hotelId, ListHotelClientsParams params) {
+        return listForHotel(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public OAuthClientPage listForHotel(String hotelId, ListHotelClientsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/hotels/{hotel_id}/clients", List.of(hotelId), params, null, false), options, OAuthClientPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<OAuthClient> listForHotelAll(String hotelId, ListHotelClientsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/hotels/{hotel_id}/clients", List.of(hotelId), params, null, false),
+                OAuthClient.class, false);
     }
 
     /**
@@ -88,6 +137,24 @@ public final class ClientsApi {
     /** The same with options for this request. */
     public void revoke(String clientId, RequestOptions options) {
         transport.sendForBytes(new Call("DELETE", "/v1/clients/{client_id}", List.of(clientId), null, null, false), options);
+    }
+
+    /**
+     * Revoke a client of a hotel.
+     *
+     * This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are
+     * deleted.
+     *
+     * Scope: {@code staff:write}.
+     */
+    public void revokeForHotel(String hotelId, String clientId) {
+        revokeForHotel(hotelId, clientId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void revokeForHotel(String hotelId, String clientId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/hotels/{hotel_id}/clients/{client_id}", List.of(hotelId, clientId), null, null, false), options);
     }
 
     /**

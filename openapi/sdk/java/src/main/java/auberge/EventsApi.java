@@ -26,10 +26,11 @@ public final class EventsApi {
      * token expires: connect again with a new token and {@code Last-Event-ID}, and you miss nothing.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public EventPage list() {
         return list(null, RequestOptions.NONE);

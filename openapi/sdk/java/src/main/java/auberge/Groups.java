@@ -3,9 +3,6 @@ package auberge;
 
 /** The operations of the API, by the resource that they are about. */
 abstract class Groups {
-    /** The version of the API that this package was made for. Newer servers behave as in this version. */
-    static final String API_VERSION = "2026-12-19";
-
     final Transport transport;
 
     Groups(Transport transport) {
@@ -15,6 +12,51 @@ abstract class Groups {
     /** The operations of this resource. */
     public AuthorizedAppsApi authorizedApps() {
         return new AuthorizedAppsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public BackupsApi backups() {
+        return new BackupsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public BlocksApi blocks() {
+        return new BlocksApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public BooksApi books() {
+        return new BooksApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public CalendarFeedsApi calendarFeeds() {
+        return new CalendarFeedsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public CalendarsApi calendars() {
+        return new CalendarsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public CashBookApi cashBook() {
+        return new CashBookApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ChannelConnectionsApi channelConnections() {
+        return new ChannelConnectionsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ChannelMessagesApi channelMessages() {
+        return new ChannelMessagesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ChannelReservationsApi channelReservations() {
+        return new ChannelReservationsApi(transport);
     }
 
     /** The operations of this resource. */
@@ -33,6 +75,11 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public CompaniesApi companies() {
+        return new CompaniesApi(transport);
+    }
+
+    /** The operations of this resource. */
     public DestinationsApi destinations() {
         return new DestinationsApi(transport);
     }
@@ -43,8 +90,28 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public DoorAccessApi doorAccess() {
+        return new DoorAccessApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public EnquiriesApi enquiries() {
+        return new EnquiriesApi(transport);
+    }
+
+    /** The operations of this resource. */
     public EventsApi events() {
         return new EventsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ExportsApi exports() {
+        return new ExportsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ExtrasApi extras() {
+        return new ExtrasApi(transport);
     }
 
     /** The operations of this resource. */
@@ -53,13 +120,53 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public FoliosApi folios() {
+        return new FoliosApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public FrontDeskApi frontDesk() {
+        return new FrontDeskApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public GroupsApi groups() {
+        return new GroupsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public GuestsApi guests() {
+        return new GuestsApi(transport);
+    }
+
+    /** The operations of this resource. */
     public HotelsApi hotels() {
         return new HotelsApi(transport);
     }
 
     /** The operations of this resource. */
+    public HousekeepingApi housekeeping() {
+        return new HousekeepingApi(transport);
+    }
+
+    /** The operations of this resource. */
     public InvoicesApi invoices() {
         return new InvoicesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public MovesApi moves() {
+        return new MovesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public NodesApi nodes() {
+        return new NodesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public OffersApi offers() {
+        return new OffersApi(transport);
     }
 
     /** The operations of this resource. */
@@ -73,13 +180,43 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public PhotosApi photos() {
+        return new PhotosApi(transport);
+    }
+
+    /** The operations of this resource. */
     public PrivacyApi privacy() {
         return new PrivacyApi(transport);
     }
 
     /** The operations of this resource. */
-    public PropertiesApi properties() {
-        return new PropertiesApi(transport);
+    public PromotionCodesApi promotionCodes() {
+        return new PromotionCodesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public RatePlansApi ratePlans() {
+        return new RatePlansApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public RefundsApi refunds() {
+        return new RefundsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ReportsApi reports() {
+        return new ReportsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ReservationMessagesApi reservationMessages() {
+        return new ReservationMessagesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ReservationNotesApi reservationNotes() {
+        return new ReservationNotesApi(transport);
     }
 
     /** The operations of this resource. */
@@ -90,6 +227,26 @@ abstract class Groups {
     /** The operations of this resource. */
     public ReviewsApi reviews() {
         return new ReviewsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public RoomTypesApi roomTypes() {
+        return new RoomTypesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public RoomsApi rooms() {
+        return new RoomsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public SalesApi sales() {
+        return new SalesApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public SearchApi search() {
+        return new SearchApi(transport);
     }
 
     /** The operations of this resource. */
@@ -108,6 +265,21 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public StaffApi staff() {
+        return new StaffApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public StaysApi stays() {
+        return new StaysApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public StripeAccountsApi stripeAccounts() {
+        return new StripeAccountsApi(transport);
+    }
+
+    /** The operations of this resource. */
     public TemplatesApi templates() {
         return new TemplatesApi(transport);
     }
@@ -115,6 +287,11 @@ abstract class Groups {
     /** The operations of this resource. */
     public TestClocksApi testClocks() {
         return new TestClocksApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public UpgradesApi upgrades() {
+        return new UpgradesApi(transport);
     }
 
     /** The operations of this resource. */

@@ -13,36 +13,79 @@ public final class HotelsApi {
     }
 
     /**
-     * List hotels of a place.
+     * List your hotels.
      *
-     * With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
-     * mandatory taxes except {@code taxes_at_hotel}, and equals the total of the offer. Without dates, returns all hotels
-     * with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
-     * best rated or the nearest ones.
+     * Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked.
+     * Their settings are in {@code getHotel}.
+     *
+     * Scope: {@code hotel:read} or {@code rates:read} or {@code promotions:read} or {@code rooms:read} or {@code stays:read} or
+     * {@code reservations:read} or {@code payments:read} or {@code folio:write} or {@code invoices:read} or {@code reports:read} or {@code
+     * feeds:read} or {@code imports:write} or {@code privacy:write} or {@code staff:read} or {@code bank_details:write} or {@code
+     * hotel:write} or
+     * {@code rates:write} or {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code
+     * books:read} or
+     * {@code channel:write} or {@code feeds:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage} or {@code
+     * staff:write}.
      */
-    public HotelList list() {
+    public HotelSummaryPage list() {
         return list(null, RequestOptions.NONE);
     }
 
     /** The same with parameters. */
-    public HotelList list(ListHotelsParams params) {
+    public HotelSummaryPage list(ListHotelsParams params) {
         return list(params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public HotelList list(ListHotelsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/hotels", List.of(), params, null, false), options, HotelList.class);
+    public HotelSummaryPage list(ListHotelsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/hotels", List.of(), params, null, false), options, HotelSummaryPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<HotelItem> listAll(ListHotelsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/hotels", List.of(), params, null, false), HotelItem.class, false);
+    public Listing<HotelSummary> listAll(ListHotelsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/hotels", List.of(), params, null, false), HotelSummary.class, false);
+    }
+
+    /**
+     * Close the lost period.
+     *
+     * Confirms that the changes of the night audit's {@code lost_period} have been entered again. The business days that
+     * are over then close for good. Without a lost period it changes nothing.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public void closeLostPeriod(String hotelId) {
+        closeLostPeriod(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void closeLostPeriod(String hotelId, RequestOptions options) {
+        transport.sendForBytes(new Call("POST", "/v1/hotels/{hotel_id}/lost-period/close", List.of(hotelId), null, null, true), options);
+    }
+
+    /**
+     * Create a hotel.
+     *
+     * With its room types and rate plans. The id follows from the {@code reference}, which must be new: 409
+     * {@code reference-taken} otherwise.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Hotel create(HotelCreate body) {
+        return create(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Hotel create(HotelCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/hotels", List.of(), null, body, true), options, Hotel.class);
     }
 
     /**
      * Get a hotel.
      *
-     * Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
+     * With all of its room types and rate plans, including those that are off sale.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public Hotel get(String hotelId) {
         return get(hotelId, RequestOptions.NONE);
@@ -54,69 +97,79 @@ public final class HotelsApi {
     }
 
     /**
-     * List the lowest prices of a hotel by night.
+     * Get the progress of a change of taxes.
      *
-     * One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because
-     * all of them are in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
+     * After a hotel's taxes have changed, its reservations get the new rates in batches. Each one that changes has
+     * its usual events.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public HotelNightPage listNightPrices(String hotelId, ListNightPricesParams params) {
-        return listNightPrices(hotelId, params, RequestOptions.NONE);
+    public TaxChange getTaxChange(String hotelId) {
+        return getTaxChange(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public HotelNightPage listNightPrices(String hotelId, ListNightPricesParams params, RequestOptions options) {
+    public TaxChange getTaxChange(String hotelId, RequestOptions options) {
         return transport.send(
-                new Call("GET", "/v1/hotels/{hotel_id}/prices", List.of(hotelId), params, null, false), options, HotelNightPage.class);
+                new Call("GET", "/v1/hotels/{hotel_id}/tax-change", List.of(hotelId), null, null, false), options, TaxChange.class);
     }
 
     /**
-     * List the offers of a hotel for a stay.
+     * Import hotels.
      *
-     * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
-     * and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
-     * guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
-     * see {@code parts}.
+     * Creates or updates the hotel with the {@code reference} of each item, at most 200 or 1 MiB. The response has one
+     * result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
+     * body may have one JSON object on each line (NDJSON, {@code application/x-ndjson}).
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public OfferPage listOffers(String hotelId, ListOffersParams params) {
-        return listOffers(hotelId, params, RequestOptions.NONE);
+    public ImportResults importAll(List<HotelCreate> body) {
+        return importAll(body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public OfferPage listOffers(String hotelId, ListOffersParams params, RequestOptions options) {
-        return transport.send(
-                new Call("GET", "/v1/hotels/{hotel_id}/offers", List.of(hotelId), params, null, false), options, OfferPage.class);
-    }
-
-    /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Offer> listOffersAll(String hotelId, ListOffersParams params) {
-        return new Listing<>(
-                transport, new Call("GET", "/v1/hotels/{hotel_id}/offers", List.of(hotelId), params, null, false), Offer.class, false);
+    public ImportResults importAll(List<HotelCreate> body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/hotels/import", List.of(), null, body, true), options, ImportResults.class);
     }
 
     /**
-     * List the reviews of a hotel.
+     * Review a surge of reservations.
      *
-     * Published reviews, the latest first. The hotel's {@code rating} is their mean as soon as there are three; until then
-     * it is the rating with which the hotel was imported.
+     * Cancels or keeps reservations from the night audit's {@code surge_reservation_ids}. A cancellation has no fee, its
+     * guest is notified, and {@code reinstateReservation} takes it back. Reservations that are not in that list, for
+     * example because they were paid since, stay as they are.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public ReviewPage listReviews(String hotelId) {
-        return listReviews(hotelId, null, RequestOptions.NONE);
+    public void reviewSurge(String hotelId, SurgeReview body) {
+        reviewSurge(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void reviewSurge(String hotelId, SurgeReview body, RequestOptions options) {
+        transport.sendForBytes(new Call("POST", "/v1/hotels/{hotel_id}/surge/review", List.of(hotelId), null, body, true), options);
+    }
+
+    /**
+     * Change a hotel.
+     *
+     * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New
+     * taxes also apply to the open nights and extras of existing reservations, within about a minute: see
+     * {@code getTaxChange}.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Hotel update(String hotelId, HotelUpdate body) {
+        return update(hotelId, body, null, RequestOptions.NONE);
     }
 
     /** The same with parameters. */
-    public ReviewPage listReviews(String hotelId, ListReviewsParams params) {
-        return listReviews(hotelId, params, RequestOptions.NONE);
+    public Hotel update(String hotelId, HotelUpdate body, UpdateHotelParams params) {
+        return update(hotelId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReviewPage listReviews(String hotelId, ListReviewsParams params, RequestOptions options) {
-        return transport.send(
-                new Call("GET", "/v1/hotels/{hotel_id}/reviews", List.of(hotelId), params, null, false), options, ReviewPage.class);
-    }
-
-    /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Review> listReviewsAll(String hotelId, ListReviewsParams params) {
-        return new Listing<>(
-                transport, new Call("GET", "/v1/hotels/{hotel_id}/reviews", List.of(hotelId), params, null, false), Review.class, false);
+    public Hotel update(String hotelId, HotelUpdate body, UpdateHotelParams params, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/hotels/{hotel_id}", List.of(hotelId), params, body, false), options, Hotel.class);
     }
 }

@@ -60,6 +60,33 @@ public final class PaymentsApi {
     }
 
     /**
+     * Charge the saved card.
+     *
+     * After a charge has failed, or with an {@code amount} to settle the bill. The bank answers later: read the
+     * reservation or its payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment is open.
+     *
+     * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
+     * incidentals up to the hotel's {@code card_incidentals_max_amount}. More is refused with 409 {@code not-payable}, which
+     * names the {@code chargeable} amount. Each charge is in the security log.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Reservation chargeSavedCard(String reservationId) {
+        return chargeSavedCard(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation chargeSavedCard(String reservationId, SavedCardCharge body) {
+        return chargeSavedCard(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation chargeSavedCard(String reservationId, SavedCardCharge body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/charge", List.of(reservationId), null, body, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Pay for a reservation.
      *
      * Waits up to nine seconds for the bank, or as long as {@code Prefer: wait=SECONDS} allows if that is less. A declined
@@ -78,8 +105,8 @@ public final class PaymentsApi {
      * A confirmed reservation can have any number of payments, each by card up to the amount that is due.
      *
      * Staff of the hotel records money that it has received with the payment method {@code cash}, {@code card_terminal},
-     * {@code bank_transfer} or the id of one of the property's {@code payment_methods}: any amount, also after a cancellation.
-     * It confirms a held reservation, and an excess is credit. Cash that settles the balance to the property's
+     * {@code bank_transfer} or the id of one of the hotel's {@code payment_methods}: any amount, also after a cancellation. It
+     * confirms a held reservation, and an excess is credit. Cash that settles the balance to the hotel's
      * {@code cash_step_amount} has its difference written off.
      *
      * Scope: {@code payments:write} or {@code billing:write} or {@code hotel:manage}.
@@ -91,26 +118,6 @@ public final class PaymentsApi {
     /** The same with options for this request. */
     public Payment create(PaymentCreate body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/payments", List.of(), null, body, true), options, Payment.class);
-    }
-
-    /**
-     * Refund a payment.
-     *
-     * For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit
-     * needs {@code beyond_credit} or {@code lines}, and is refused with 422 without them. A payment that the hotel has taken
-     * itself, or has imported, counts as paid out at once. Card payments are refunded automatically after
-     * cancellations and changes.
-     *
-     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
-     */
-    public Refund createRefund(String paymentId, RefundCreate body) {
-        return createRefund(paymentId, body, RequestOptions.NONE);
-    }
-
-    /** The same with options for this request. */
-    public Refund createRefund(String paymentId, RefundCreate body, RequestOptions options) {
-        return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/refunds", List.of(paymentId), null, body, true), options, Refund.class);
     }
 
     /**
@@ -151,25 +158,6 @@ public final class PaymentsApi {
     }
 
     /**
-     * Get a refund receipt as PDF.
-     *
-     * The document that the guest got with the mail about the refund.
-     *
-     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
-     * {@code books:read} or {@code hotel:manage}.
-     */
-    public byte[] getCreditNote(String paymentId, String number) {
-        return getCreditNote(paymentId, number, RequestOptions.NONE);
-    }
-
-    /** The same with options for this request. */
-    public byte[] getCreditNote(String paymentId, String number, RequestOptions options) {
-        return transport.sendForBytes(new Call("GET", "/v1/payments/{payment_id}/credit-notes/{number}/credit-note.pdf",
-                                              List.of(paymentId, number), null, null, false),
-                options);
-    }
-
-    /**
      * Get the receipt as PDF.
      *
      * A payment has a receipt once it has succeeded. Refunds do not change it: they get refund receipts. Receipts
@@ -186,36 +174,6 @@ public final class PaymentsApi {
     public byte[] getReceipt(String paymentId, RequestOptions options) {
         return transport.sendForBytes(
                 new Call("GET", "/v1/payments/{payment_id}/receipt.pdf", List.of(paymentId), null, null, false), options);
-    }
-
-    /**
-     * List the refund receipts of a payment.
-     *
-     * A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank
-     * returns the money of a refund later, another refund receipt {@code reverses} the first one.
-     *
-     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
-     * {@code books:read} or {@code hotel:manage}.
-     */
-    public CreditNotePage listCreditNotes(String paymentId) {
-        return listCreditNotes(paymentId, null, RequestOptions.NONE);
-    }
-
-    /** The same with parameters. */
-    public CreditNotePage listCreditNotes(String paymentId, ListCreditNotesParams params) {
-        return listCreditNotes(paymentId, params, RequestOptions.NONE);
-    }
-
-    /** The same with options for this request. */
-    public CreditNotePage listCreditNotes(String paymentId, ListCreditNotesParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/payments/{payment_id}/credit-notes", List.of(paymentId), params, null, false), options,
-                CreditNotePage.class);
-    }
-
-    /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<CreditNote> listCreditNotesAll(String paymentId, ListCreditNotesParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/payments/{payment_id}/credit-notes", List.of(paymentId), params, null, false),
-                CreditNote.class, false);
     }
 
     /**
@@ -239,43 +197,26 @@ public final class PaymentsApi {
     }
 
     /**
-     * Retry a refund that failed.
+     * Mail the guest a payment link.
      *
-     * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-     * {@code retry_id} of the one that failed. Retrying that one again returns the same new refund. It is refused with 422
-     * if it exceeds the payer's present credit: make a new refund of the credit then.
+     * At most once a minute. Until it is paid, the reservation has a {@code payment.request}. 409 {@code not-payable} if nothing
+     * is due or a payment is open.
      *
-     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code hotel:manage}.
      */
-    public Refund retryRefund(String paymentId, String refundId) {
-        return retryRefund(paymentId, refundId, RequestOptions.NONE);
+    public Reservation sendLink(String reservationId) {
+        return sendLink(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation sendLink(String reservationId, PaymentLinkCreate body) {
+        return sendLink(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Refund retryRefund(String paymentId, String refundId, RequestOptions options) {
-        return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/retry", List.of(paymentId, refundId), null, null, true),
-                options, Refund.class);
-    }
-
-    /**
-     * Settle a refund that failed.
-     *
-     * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
-     * transfer. The refund counts as succeeded from then on. It is refused with 422 if it exceeds the payer's
-     * present credit.
-     *
-     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
-     */
-    public Payment settleRefund(String paymentId, String refundId, RefundSettle body) {
-        return settleRefund(paymentId, refundId, body, RequestOptions.NONE);
-    }
-
-    /** The same with options for this request. */
-    public Payment settleRefund(String paymentId, String refundId, RefundSettle body, RequestOptions options) {
-        return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/settle", List.of(paymentId, refundId), null, body, true),
-                options, Payment.class);
+    public Reservation sendLink(String reservationId, PaymentLinkCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/payment-link", List.of(reservationId), null, body, true),
+                options, Reservation.class);
     }
 
     /**

@@ -33,9 +33,9 @@ public final class PrivacyApi {
     /**
      * Export a person's data.
      *
-     * Managers get the person's guest records and reservations at their properties, with payments and reviews.
-     * Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
-     * or guest has an empty export. If several people use an address, the request needs {@code name} or {@code all}.
+     * Managers get the person's guest records and reservations at their hotels, with payments and reviews.
+     * Administrators get those of all hotels, and the account. People need a recent sign-in. An unknown address or
+     * guest has an empty export. If several people use an address, the request needs {@code name} or {@code all}.
      *
      * Scope: {@code exports:read} or {@code cluster:manage} or {@code hotel:manage}.
      */

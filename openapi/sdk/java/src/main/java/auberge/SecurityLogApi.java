@@ -38,4 +38,33 @@ public final class SecurityLogApi {
     public Listing<SecurityEntry> listAll(ListSecurityEntriesParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/security-log", List.of(), params, null, false), SecurityEntry.class, false);
     }
+
+    /**
+     * Get the security log of a hotel.
+     *
+     * The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many
+     * guests' data. {@code getStaff} has the names of the actors.
+     *
+     * Scope: {@code staff:read} or {@code staff:write}.
+     */
+    public SecurityEntryPage listForHotel(String hotelId) {
+        return listForHotel(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public SecurityEntryPage listForHotel(String hotelId, ListHotelSecurityEntriesParams params) {
+        return listForHotel(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public SecurityEntryPage listForHotel(String hotelId, ListHotelSecurityEntriesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/hotels/{hotel_id}/security-log", List.of(hotelId), params, null, false), options,
+                SecurityEntryPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<SecurityEntry> listForHotelAll(String hotelId, ListHotelSecurityEntriesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/hotels/{hotel_id}/security-log", List.of(hotelId), params, null, false),
+                SecurityEntry.class, false);
+    }
 }

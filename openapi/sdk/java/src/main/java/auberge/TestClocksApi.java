@@ -31,9 +31,9 @@ public final class TestClocksApi {
     }
 
     /**
-     * List the test clocks of the properties that you manage.
+     * List the test clocks of the hotels that you manage.
      *
-     * Sorted by the property's id.
+     * Sorted by the hotel's id.
      *
      * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
@@ -59,9 +59,9 @@ public final class TestClocksApi {
     /**
      * Create a test clock.
      *
-     * From then on the property has a time of its own. Its offers, holds, cancellation deadlines, rules of the front
-     * desk, mails and events follow it; other properties, payments and tokens do not. 409 {@code sandbox-only} unless the
-     * bank is the sandbox bank, {@code test-clock-exists} if the property has one.
+     * From then on the hotel has a time of its own. Its offers, holds, cancellation deadlines, rules of the front
+     * desk, mails and events follow it; other hotels, payments and tokens do not. 409 {@code sandbox-only} unless the bank
+     * is the sandbox bank, {@code test-clock-exists} if the hotel has one.
      *
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
@@ -77,7 +77,7 @@ public final class TestClocksApi {
     /**
      * Delete a test clock.
      *
-     * The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
+     * The hotel is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
      * Other reservations stay, with times that may be in the future.
      *
      * Scope: {@code hotel:write} or {@code hotel:manage}.
@@ -92,9 +92,9 @@ public final class TestClocksApi {
     }
 
     /**
-     * Get the test clock of a property.
+     * Get the test clock of a hotel.
      *
-     * Returns the present time at the property.
+     * Returns the present time at the hotel.
      *
      * Scope: {@code hotel:read} or {@code hotel:write} or {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */

@@ -57,6 +57,39 @@ public final class UsersApi {
     }
 
     /**
+     * Change your email address.
+     *
+     * A link is mailed to the new address, which is the {@code pending_email} until the link is opened. That ends all
+     * sessions of the account.
+     *
+     * Scope: {@code profile}.
+     */
+    public User changeEmail(EmailChange body) {
+        return changeEmail(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public User changeEmail(EmailChange body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/users/me/email", List.of(), null, body, false), options, User.class);
+    }
+
+    /**
+     * Change your password.
+     *
+     * This ends all sessions of the account.
+     *
+     * Scope: {@code profile}.
+     */
+    public User changePassword(PasswordChange body) {
+        return changePassword(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public User changePassword(PasswordChange body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/users/me/password", List.of(), null, body, false), options, User.class);
+    }
+
+    /**
      * Close your account.
      *
      * Needs the current password, so that nobody can do it with a token alone; without one, set a password with a
@@ -220,9 +253,7 @@ public final class UsersApi {
     /**
      * Change your account.
      *
-     * A new password and a new address need the current password. They end all sessions of the account: a new
-     * password at once, a new address when the link in the mail to it is opened. Until then, the account keeps its
-     * address.
+     * Its name or its language. {@code changeEmail} and {@code changePassword} change the rest.
      *
      * Scope: {@code profile}.
      */

@@ -18,10 +18,11 @@ public final class WebhookEndpointsApi {
      * Your own, oldest first.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpointPage list() {
         return list(null, RequestOptions.NONE);
@@ -54,10 +55,11 @@ public final class WebhookEndpointsApi {
      * of their own.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint create(WebhookEndpointCreate body) {
         return create(body, RequestOptions.NONE);
@@ -74,10 +76,11 @@ public final class WebhookEndpointsApi {
      * With its deliveries. The events stay in the feed.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public void delete(String endpointId) {
         delete(endpointId, RequestOptions.NONE);
@@ -94,10 +97,11 @@ public final class WebhookEndpointsApi {
      * Without its secret, which is only in the responses that create or rotate it.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint get(String endpointId) {
         return get(endpointId, RequestOptions.NONE);
@@ -115,10 +119,11 @@ public final class WebhookEndpointsApi {
      * Those of the newest events first, with their attempts, for 30 days.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookDeliveryPage listDeliveries(String endpointId) {
         return listDeliveries(endpointId, null, RequestOptions.NONE);
@@ -149,10 +154,11 @@ public final class WebhookEndpointsApi {
      * filter excludes it. The id of a delivery is that of its event.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookDelivery replayDelivery(String endpointId, String eventId) {
         return replayDelivery(endpointId, eventId, RequestOptions.NONE);
@@ -172,10 +178,11 @@ public final class WebhookEndpointsApi {
      * header), so that you can change your installations one after another.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint rotateSecret(String endpointId) {
         return rotateSecret(endpointId, RequestOptions.NONE);
@@ -194,9 +201,9 @@ public final class WebhookEndpointsApi {
      * `GET /v1/webhook-endpoints/{endpoint_id}/deliveries{@code .
      *
      * Scope: }reservations:read{@code  or }payments:read{@code  or }invoices:read{@code  or }hotel:read{@code  or }rates:read{@code  or
-     * }rooms:read{@code  or }profile{@code  or }cluster:manage{@code  or }hotel:write{@code  or }rates:write{@code  or }rooms:write{@code
-     * or }desk:write{@code  or }billing:write{@code  or }refunds:write{@code  or }books:read{@code  or }channel:write{@code  or
-     * }connections:write{@code or }exports:read{@code  or }hotel:manage`.
+     * }rooms:read{@code  or }stays:read{@code  or }profile{@code  or }cluster:manage{@code  or }hotel:write{@code  or }rates:write{@code or
+     * }rooms:write{@code  or }desk:write{@code  or }billing:write{@code  or }refunds:write{@code  or }books:read{@code  or
+     * }channel:write{@code  or }connections:write{@code  or }exports:read{@code  or }hotel:manage`.
      */
     public WebhookDelivery test(String endpointId) {
         return test(endpointId, RequestOptions.NONE);
@@ -214,10 +221,11 @@ public final class WebhookEndpointsApi {
      * Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
      *
      * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
-     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * {@code rooms:read} or {@code stays:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write}
      * or
-     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
-     * connections:write} or {@code exports:read} or {@code hotel:manage}.
+     * {@code rooms:write} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code
+     * channel:write} or
+     * {@code connections:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public WebhookEndpoint update(String endpointId, WebhookEndpointUpdate body) {
         return update(endpointId, body, RequestOptions.NONE);

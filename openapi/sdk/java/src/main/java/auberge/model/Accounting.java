@@ -34,7 +34,7 @@ public final class Accounting {
     }
 
     /**
-     * The property's own numbers.
+     * The hotel's own numbers.
      */
     public List<AccountNumber> accountNumbers() {
         return accountNumbers;
@@ -48,8 +48,8 @@ public final class Accounting {
 
     /**
      * The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
-     * DATEV batches and in the CSV files of German properties, which then use SKR 03. With a chart, a property
-     * outside Germany is offered DATEV too.
+     * DATEV batches and in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside
+     * Germany is offered DATEV too.
      */
     public ChartOfAccounts chart() {
         return chart;
@@ -62,7 +62,7 @@ public final class Accounting {
     }
 
     /**
-     * The number of the property at the tax adviser (Mandantennummer).
+     * The number of the hotel at the tax adviser (Mandantennummer).
      */
     public Integer clientNumber() {
         return clientNumber;

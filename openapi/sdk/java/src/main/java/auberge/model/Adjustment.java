@@ -8,13 +8,15 @@ import java.time.LocalDate;
  * A posting by which staff has lowered a price, taken something back or paid money out.
  */
 public final class Adjustment {
-    @JsonProperty("amount") private Balance amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("by") private String by;
 
     @JsonProperty("by_name") private String byName;
 
     @JsonProperty("company_id") private String companyId;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("date") private LocalDate date;
 
@@ -27,14 +29,14 @@ public final class Adjustment {
     @JsonProperty("reservation_id") private String reservationId;
 
     /**
-     * For an agreed price it is the reduction of {@code list_total}, and only then can it be negative.
+     * In minor units. For an agreed price it is the reduction of {@code list_total}, and only then can it be negative.
      */
-    public Balance amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public Adjustment amount(Balance amount) {
+    public Adjustment amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -53,7 +55,7 @@ public final class Adjustment {
     }
 
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     public String byName() {
         return byName;
@@ -75,6 +77,19 @@ public final class Adjustment {
     /** Sets {@link #companyId()}. */
     public Adjustment companyId(String companyId) {
         this.companyId = companyId;
+        return this;
+    }
+
+    /**
+     * The currency of {@code amount} (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public Adjustment currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

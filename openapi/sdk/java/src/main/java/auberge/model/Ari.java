@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The availability, rates and restrictions of a property.
+ * The availability, rates and restrictions of a hotel.
  */
 public final class Ari {
     @JsonProperty("currency") private String currency;

@@ -59,7 +59,7 @@ public final class Article {
     }
 
     /**
-     * The name on bills; unique among the property's articles and extras.
+     * The name on bills; unique among the hotel's articles and extras.
      */
     public String name() {
         return name;
@@ -72,7 +72,7 @@ public final class Article {
     }
 
     /**
-     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
+     * Its only tax: one of the hotel's {@code taxes}, whose changes it follows.
      */
     public ExtraTax tax() {
         return tax;

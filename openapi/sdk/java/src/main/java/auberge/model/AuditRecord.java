@@ -14,7 +14,7 @@ public final class AuditRecord {
 
     @JsonProperty("detail") private String detail;
 
-    @JsonProperty("number") private long number;
+    @JsonProperty("record_number") private long recordNumber;
 
     @JsonProperty("subject") private String subject;
 
@@ -62,13 +62,13 @@ public final class AuditRecord {
     /**
      * Sequence number
      */
-    public long number() {
-        return number;
+    public long recordNumber() {
+        return recordNumber;
     }
 
-    /** Sets {@link #number()}. */
-    public AuditRecord number(long number) {
-        this.number = number;
+    /** Sets {@link #recordNumber()}. */
+    public AuditRecord recordNumber(long recordNumber) {
+        this.recordNumber = recordNumber;
         return this;
     }
 

@@ -12,11 +12,11 @@ public final class Backup {
 
     @JsonProperty("created_at") private Instant createdAt;
 
+    @JsonProperty("error") private String error;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("node") private String node;
-
-    @JsonProperty("problem") private String problem;
 
     @JsonProperty("state") private BackupState state;
 
@@ -47,6 +47,19 @@ public final class Backup {
     }
 
     /**
+     * Why it could not be created, is damaged, or lacks a group
+     */
+    public String error() {
+        return error;
+    }
+
+    /** Sets {@link #error()}. */
+    public Backup error(String error) {
+        this.error = error;
+        return this;
+    }
+
+    /**
      * Its id, and the name of its file ({@code ….backup}) in the directory {@code backups} of the node
      */
     public String id() {
@@ -69,19 +82,6 @@ public final class Backup {
     /** Sets {@link #node()}. */
     public Backup node(String node) {
         this.node = node;
-        return this;
-    }
-
-    /**
-     * Why it could not be created, is damaged, or lacks a group
-     */
-    public String problem() {
-        return problem;
-    }
-
-    /** Sets {@link #problem()}. */
-    public Backup problem(String problem) {
-        this.problem = problem;
         return this;
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
  * Rooms that are set aside for a group.
  */
 public final class Block {
+    @JsonProperty("allotments") private List<BlockRooms> allotments;
+
     @JsonProperty("booking_url") private String bookingUrl;
 
     @JsonProperty("company_id") private String companyId;
@@ -38,11 +40,22 @@ public final class Block {
 
     @JsonProperty("released_at") private Instant releasedAt;
 
-    @JsonProperty("rooms") private List<BlockRooms> rooms;
-
     @JsonProperty("status") private BlockStatus status;
 
     @JsonProperty("updated_at") private Instant updatedAt;
+
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    public List<BlockRooms> allotments() {
+        return allotments;
+    }
+
+    /** Sets {@link #allotments()}. */
+    public Block allotments(List<BlockRooms> allotments) {
+        this.allotments = allotments;
+        return this;
+    }
 
     /**
      * The hotel's page with the block's dates and rooms, for its guests.
@@ -139,7 +152,7 @@ public final class Block {
     }
 
     /**
-     * The property.
+     * The hotel.
      */
     public String hotelId() {
         return hotelId;
@@ -227,19 +240,6 @@ public final class Block {
     /** Sets {@link #releasedAt()}. */
     public Block releasedAt(Instant releasedAt) {
         this.releasedAt = releasedAt;
-        return this;
-    }
-
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    public List<BlockRooms> rooms() {
-        return rooms;
-    }
-
-    /** Sets {@link #rooms()}. */
-    public Block rooms(List<BlockRooms> rooms) {
-        this.rooms = rooms;
         return this;
     }
 

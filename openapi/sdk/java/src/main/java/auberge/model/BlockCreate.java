@@ -9,6 +9,8 @@ import java.util.List;
  * Rooms that are set aside for a group.
  */
 public final class BlockCreate {
+    @JsonProperty("allotments") private List<BlockRoomsCreate> allotments;
+
     @JsonProperty("company_id") private String companyId;
 
     @JsonProperty("company_pays") private CompanyPays companyPays;
@@ -21,9 +23,20 @@ public final class BlockCreate {
 
     @JsonProperty("name") private String name;
 
-    @JsonProperty("rooms") private List<BlockRoomsCreate> rooms;
-
     @JsonProperty("status") private BlockStatus status;
+
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    public List<BlockRoomsCreate> allotments() {
+        return allotments;
+    }
+
+    /** Sets {@link #allotments()}. */
+    public BlockCreate allotments(List<BlockRoomsCreate> allotments) {
+        this.allotments = allotments;
+        return this;
+    }
 
     /**
      * The organiser.
@@ -103,19 +116,6 @@ public final class BlockCreate {
     /** Sets {@link #name()}. */
     public BlockCreate name(String name) {
         this.name = name;
-        return this;
-    }
-
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    public List<BlockRoomsCreate> rooms() {
-        return rooms;
-    }
-
-    /** Sets {@link #rooms()}. */
-    public BlockCreate rooms(List<BlockRoomsCreate> rooms) {
-        this.rooms = rooms;
         return this;
     }
 

@@ -10,6 +10,8 @@ import java.util.Optional;
  * Changes. Absent members are unchanged.
  */
 public final class BlockUpdate {
+    @JsonProperty("allotments") private List<BlockRoomsCreate> allotments;
+
     @JsonProperty("company_id") private Optional<String> companyId;
 
     @JsonProperty("company_pays") private Optional<CompanyPays> companyPays;
@@ -22,9 +24,15 @@ public final class BlockUpdate {
 
     @JsonProperty("name") private String name;
 
-    @JsonProperty("rooms") private List<BlockRoomsCreate> rooms;
-
     @JsonProperty("status") private BlockStatus status;
+
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    public BlockUpdate allotments(List<BlockRoomsCreate> allotments) {
+        this.allotments = allotments;
+        return this;
+    }
 
     /**
      * The organiser.
@@ -74,14 +82,6 @@ public final class BlockUpdate {
      */
     public BlockUpdate name(String name) {
         this.name = name;
-        return this;
-    }
-
-    /**
-     * The rooms, within 60 nights. Entries for the same room type and night add up.
-     */
-    public BlockUpdate rooms(List<BlockRoomsCreate> rooms) {
-        this.rooms = rooms;
         return this;
     }
 

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * The state of a property's books.
+ * The state of a hotel's books.
  */
 public final class Books {
     @JsonProperty("closed_days") private List<ClosedDay> closedDays;

@@ -74,7 +74,7 @@ public final class Buyer {
     }
 
     /**
-     * Absent in places that have none.
+     * The postcode, in places that have one.
      */
     public String postcode() {
         return postcode;

@@ -14,9 +14,9 @@ public final class CalendarChange {
 
     @JsonProperty("by") private String by;
 
-    @JsonProperty("from") private LocalDate from;
+    @JsonProperty("change_number") private long changeNumber;
 
-    @JsonProperty("number") private long number;
+    @JsonProperty("from") private LocalDate from;
 
     @JsonProperty("room_type_ids") private List<String> roomTypeIds;
 
@@ -51,6 +51,19 @@ public final class CalendarChange {
     }
 
     /**
+     * Counts the changes of the hotel.
+     */
+    public long changeNumber() {
+        return changeNumber;
+    }
+
+    /** Sets {@link #changeNumber()}. */
+    public CalendarChange changeNumber(long changeNumber) {
+        this.changeNumber = changeNumber;
+        return this;
+    }
+
+    /**
      * The first night.
      */
     public LocalDate from() {
@@ -60,19 +73,6 @@ public final class CalendarChange {
     /** Sets {@link #from()}. */
     public CalendarChange from(LocalDate from) {
         this.from = from;
-        return this;
-    }
-
-    /**
-     * Counts the changes of the property.
-     */
-    public long number() {
-        return number;
-    }
-
-    /** Sets {@link #number()}. */
-    public CalendarChange number(long number) {
-        this.number = number;
         return this;
     }
 

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes to each night of a range. Absent fields are unchanged.
+ * Changes to each night of a range. Absent members are unchanged.
  */
 public final class CalendarUpdate {
+    @JsonProperty("allow_zero_price") private Boolean allowZeroPrice;
+
     @JsonProperty("closed_to_arrival") private Boolean closedToArrival;
 
     @JsonProperty("closed_to_departure") private Boolean closedToDeparture;
@@ -29,6 +31,14 @@ public final class CalendarUpdate {
     @JsonProperty("to") private LocalDate to;
 
     @JsonProperty("weekdays") private List<Weekday> weekdays;
+
+    /**
+     * Whether a price of 0 is meant. Otherwise it is refused.
+     */
+    public CalendarUpdate allowZeroPrice(boolean allowZeroPrice) {
+        this.allowZeroPrice = allowZeroPrice;
+        return this;
+    }
 
     /**
      * Whether these days are closed to arrival.

@@ -9,13 +9,39 @@ import java.util.List;
  * extras.
  */
 public final class CancellationRule {
+    @JsonProperty("fee_nights") private Integer feeNights;
+
+    @JsonProperty("fee_percent") private Integer feePercent;
+
     @JsonProperty("free_until_hours") private Integer freeUntilHours;
 
-    @JsonProperty("penalty_nights") private Integer penaltyNights;
-
-    @JsonProperty("penalty_percent") private Integer penaltyPercent;
-
     @JsonProperty("steps") private List<CancellationRuleStep> steps;
+
+    /**
+     * The fee as the price of so many first nights.
+     */
+    public Integer feeNights() {
+        return feeNights;
+    }
+
+    /** Sets {@link #feeNights()}. */
+    public CancellationRule feeNights(int feeNights) {
+        this.feeNights = feeNights;
+        return this;
+    }
+
+    /**
+     * The fee in percent of the price. Required without {@code fee_nights}, and 0 or absent with it.
+     */
+    public Integer feePercent() {
+        return feePercent;
+    }
+
+    /** Sets {@link #feePercent()}. */
+    public CancellationRule feePercent(int feePercent) {
+        this.feePercent = feePercent;
+        return this;
+    }
 
     /**
      * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
@@ -27,32 +53,6 @@ public final class CancellationRule {
     /** Sets {@link #freeUntilHours()}. */
     public CancellationRule freeUntilHours(int freeUntilHours) {
         this.freeUntilHours = freeUntilHours;
-        return this;
-    }
-
-    /**
-     * The fee as the price of so many first nights.
-     */
-    public Integer penaltyNights() {
-        return penaltyNights;
-    }
-
-    /** Sets {@link #penaltyNights()}. */
-    public CancellationRule penaltyNights(int penaltyNights) {
-        this.penaltyNights = penaltyNights;
-        return this;
-    }
-
-    /**
-     * The fee in percent of the price. Required without {@code penalty_nights}, and 0 or absent with it.
-     */
-    public Integer penaltyPercent() {
-        return penaltyPercent;
-    }
-
-    /** Sets {@link #penaltyPercent()}. */
-    public CancellationRule penaltyPercent(int penaltyPercent) {
-        this.penaltyPercent = penaltyPercent;
         return this;
     }
 

@@ -7,11 +7,37 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A later cancellation fee of a rate plan.
  */
 public final class CancellationRuleStep {
+    @JsonProperty("fee_nights") private Integer feeNights;
+
+    @JsonProperty("fee_percent") private Integer feePercent;
+
     @JsonProperty("hours_before") private int hoursBefore;
 
-    @JsonProperty("penalty_nights") private Integer penaltyNights;
+    /**
+     * The fee as the price of so many first nights.
+     */
+    public Integer feeNights() {
+        return feeNights;
+    }
 
-    @JsonProperty("penalty_percent") private Integer penaltyPercent;
+    /** Sets {@link #feeNights()}. */
+    public CancellationRuleStep feeNights(int feeNights) {
+        this.feeNights = feeNights;
+        return this;
+    }
+
+    /**
+     * The fee in percent of the price. Required without {@code fee_nights}, and 0 or absent with it.
+     */
+    public Integer feePercent() {
+        return feePercent;
+    }
+
+    /** Sets {@link #feePercent()}. */
+    public CancellationRuleStep feePercent(int feePercent) {
+        this.feePercent = feePercent;
+        return this;
+    }
 
     /**
      * The fee begins this many hours before check-in.
@@ -23,32 +49,6 @@ public final class CancellationRuleStep {
     /** Sets {@link #hoursBefore()}. */
     public CancellationRuleStep hoursBefore(int hoursBefore) {
         this.hoursBefore = hoursBefore;
-        return this;
-    }
-
-    /**
-     * The fee as the price of so many first nights.
-     */
-    public Integer penaltyNights() {
-        return penaltyNights;
-    }
-
-    /** Sets {@link #penaltyNights()}. */
-    public CancellationRuleStep penaltyNights(int penaltyNights) {
-        this.penaltyNights = penaltyNights;
-        return this;
-    }
-
-    /**
-     * The fee in percent of the price. Required without {@code penalty_nights}, and 0 or absent with it.
-     */
-    public Integer penaltyPercent() {
-        return penaltyPercent;
-    }
-
-    /** Sets {@link #penaltyPercent()}. */
-    public CancellationRuleStep penaltyPercent(int penaltyPercent) {
-        this.penaltyPercent = penaltyPercent;
         return this;
     }
 }

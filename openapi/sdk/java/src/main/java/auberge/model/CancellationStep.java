@@ -10,7 +10,7 @@ import java.time.Instant;
 public final class CancellationStep {
     @JsonProperty("begins_at") private Instant beginsAt;
 
-    @JsonProperty("penalty") private Money penalty;
+    @JsonProperty("fee") private Money fee;
 
     /**
      * The fee applies after this instant.
@@ -28,13 +28,13 @@ public final class CancellationStep {
     /**
      * The fee for all rooms.
      */
-    public Money penalty() {
-        return penalty;
+    public Money fee() {
+        return fee;
     }
 
-    /** Sets {@link #penalty()}. */
-    public CancellationStep penalty(Money penalty) {
-        this.penalty = penalty;
+    /** Sets {@link #fee()}. */
+    public CancellationStep fee(Money fee) {
+        this.fee = fee;
         return this;
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 public final class CancellationTerms {
     @JsonProperty("cancellable_until") private Instant cancellableUntil;
 
-    @JsonProperty("free_until") private Instant freeUntil;
+    @JsonProperty("fee") private Money fee;
 
-    @JsonProperty("penalty") private Money penalty;
+    @JsonProperty("free_until") private Instant freeUntil;
 
     @JsonProperty("steps") private List<CancellationStep> steps;
 
@@ -31,6 +31,19 @@ public final class CancellationTerms {
     }
 
     /**
+     * The cancellation fee after that.
+     */
+    public Money fee() {
+        return fee;
+    }
+
+    /** Sets {@link #fee()}. */
+    public CancellationTerms fee(Money fee) {
+        this.fee = fee;
+        return this;
+    }
+
+    /**
      * Cancellation is free until this instant; null: never free.
      */
     public Instant freeUntil() {
@@ -40,19 +53,6 @@ public final class CancellationTerms {
     /** Sets {@link #freeUntil()}. */
     public CancellationTerms freeUntil(Instant freeUntil) {
         this.freeUntil = freeUntil;
-        return this;
-    }
-
-    /**
-     * The cancellation fee after that.
-     */
-    public Money penalty() {
-        return penalty;
-    }
-
-    /** Sets {@link #penalty()}. */
-    public CancellationTerms penalty(Money penalty) {
-        this.penalty = penalty;
         return this;
     }
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The takings of a day by one method.
  */
 public final class CashDayMethod {
-    @JsonProperty("paid_by") private String paidBy;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("received_amount") private long receivedAmount;
 
@@ -16,13 +16,13 @@ public final class CashDayMethod {
     /**
      * The method, as in reports.
      */
-    public String paidBy() {
-        return paidBy;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #paidBy()}. */
-    public CashDayMethod paidBy(String paidBy) {
-        this.paidBy = paidBy;
+    /** Sets {@link #paymentMethod()}. */
+    public CashDayMethod paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 

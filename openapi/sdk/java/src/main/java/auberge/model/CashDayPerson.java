@@ -33,7 +33,7 @@ public final class CashDayPerson {
     }
 
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     public String byName() {
         return byName;

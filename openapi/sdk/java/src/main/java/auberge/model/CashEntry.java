@@ -23,19 +23,19 @@ public final class CashEntry {
 
     @JsonProperty("date") private LocalDate date;
 
+    @JsonProperty("entry_number") private long entryNumber;
+
     @JsonProperty("expected_amount") private Long expectedAmount;
 
     @JsonProperty("kind") private CashEntryKind kind;
-
-    @JsonProperty("number") private long number;
 
     @JsonProperty("reason") private String reason;
 
     @JsonProperty("reservation_id") private String reservationId;
 
-    @JsonProperty("reversed_by") private Long reversedBy;
+    @JsonProperty("reversed_by_entry_number") private Long reversedByEntryNumber;
 
-    @JsonProperty("reverses") private Long reverses;
+    @JsonProperty("reverses_entry_number") private Long reversesEntryNumber;
 
     @JsonProperty("sale_number") private Integer saleNumber;
 
@@ -92,7 +92,7 @@ public final class CashEntry {
     }
 
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     public String byName() {
         return byName;
@@ -131,6 +131,19 @@ public final class CashEntry {
     }
 
     /**
+     * From 1, without gaps.
+     */
+    public long entryNumber() {
+        return entryNumber;
+    }
+
+    /** Sets {@link #entryNumber()}. */
+    public CashEntry entryNumber(long entryNumber) {
+        this.entryNumber = entryNumber;
+        return this;
+    }
+
+    /**
      * For a {@code count}: the cash that the drawer should have had, in minor units.
      */
     public Long expectedAmount() {
@@ -155,19 +168,6 @@ public final class CashEntry {
     /** Sets {@link #kind()}. */
     public CashEntry kind(CashEntryKind kind) {
         this.kind = kind;
-        return this;
-    }
-
-    /**
-     * From 1, without gaps.
-     */
-    public long number() {
-        return number;
-    }
-
-    /** Sets {@link #number()}. */
-    public CashEntry number(long number) {
-        this.number = number;
         return this;
     }
 
@@ -198,28 +198,28 @@ public final class CashEntry {
     }
 
     /**
-     * The {@code number} of its reversal.
+     * Its reversal.
      */
-    public Long reversedBy() {
-        return reversedBy;
+    public Long reversedByEntryNumber() {
+        return reversedByEntryNumber;
     }
 
-    /** Sets {@link #reversedBy()}. */
-    public CashEntry reversedBy(long reversedBy) {
-        this.reversedBy = reversedBy;
+    /** Sets {@link #reversedByEntryNumber()}. */
+    public CashEntry reversedByEntryNumber(long reversedByEntryNumber) {
+        this.reversedByEntryNumber = reversedByEntryNumber;
         return this;
     }
 
     /**
-     * The {@code number} of the entry that it reverses.
+     * The entry that it reverses.
      */
-    public Long reverses() {
-        return reverses;
+    public Long reversesEntryNumber() {
+        return reversesEntryNumber;
     }
 
-    /** Sets {@link #reverses()}. */
-    public CashEntry reverses(long reverses) {
-        this.reverses = reverses;
+    /** Sets {@link #reversesEntryNumber()}. */
+    public CashEntry reversesEntryNumber(long reversesEntryNumber) {
+        this.reversesEntryNumber = reversesEntryNumber;
         return this;
     }
 

@@ -7,34 +7,36 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * An entry that staff makes.
  */
 public final class CashEntryCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
-    @JsonProperty("kind") private CashEntryKind kind;
+    @JsonProperty("kind") private ManualCashKind kind;
 
     @JsonProperty("reason") private String reason;
 
     /**
-     * In the currency of the property. For a {@code count}, all cash in the drawer.
+     * In minor units of the hotel's currency. For a {@code count}, all cash in the drawer; for others, more than 0.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CashEntryCreate amount(Money amount) {
+    public CashEntryCreate amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
-     * {@code cash_in}, {@code cash_out}, {@code payout}, {@code tip_payout} or {@code count}.
+     * The kind of an entry that staff makes: {@code cash_in} is the opening float or other cash from the safe, {@code cash_out}
+     * goes to the safe or the bank, a {@code payout} is an expense, and a {@code tip_payout} gives tips to staff. A {@code count}
+     * states the cash in the drawer.
      */
-    public CashEntryKind kind() {
+    public ManualCashKind kind() {
         return kind;
     }
 
     /** Sets {@link #kind()}. */
-    public CashEntryCreate kind(CashEntryKind kind) {
+    public CashEntryCreate kind(ManualCashKind kind) {
         this.kind = kind;
         return this;
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * Whether a property records payments in cash: {@code on} or {@code off}.
+ * Whether a hotel records payments in cash: {@code on} or {@code off}.
  */
 public enum CashPayments {
     ON("on"),

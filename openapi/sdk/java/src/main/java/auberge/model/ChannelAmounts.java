@@ -72,7 +72,7 @@ public final class ChannelAmounts {
     }
 
     /**
-     * The amount that was paid to the property at the channel manager.
+     * The amount that was paid to the hotel at the channel manager.
      */
     public Money paid() {
         return paid;

@@ -155,7 +155,7 @@ public final class ChannelConnection {
     }
 
     /**
-     * The properties of the account at the channel manager, as they were last read.
+     * The listings of the account at the channel manager, as they were last read.
      */
     public List<ChannelListing> listings() {
         return listings;

@@ -20,7 +20,7 @@ public final class ChannelConnectionUpdate {
     }
 
     /**
-     * Replaces the whole mapping. Its property changes only while the connection is off.
+     * Replaces the whole mapping. Its listing changes only while the connection is off.
      */
     public ChannelConnectionUpdate mapping(ChannelMapping mapping) {
         this.mapping = mapping;

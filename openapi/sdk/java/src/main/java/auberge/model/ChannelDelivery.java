@@ -44,6 +44,8 @@ public final class ChannelDelivery {
 
     @JsonProperty("extras") private List<BookedExtra> extras;
 
+    @JsonProperty("fee") private Money fee;
+
     @JsonProperty("fee_if_cancelled_now") private Money feeIfCancelledNow;
 
     @JsonProperty("guest") private ReservationGuest guest;
@@ -74,8 +76,6 @@ public final class ChannelDelivery {
 
     @JsonProperty("payout_due") private Money payoutDue;
 
-    @JsonProperty("penalty") private Money penalty;
-
     @JsonProperty("promo_code") private String promoCode;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
@@ -105,6 +105,8 @@ public final class ChannelDelivery {
     @JsonProperty("taxes") private List<Tax> taxes;
 
     @JsonProperty("taxes_at_hotel") private List<TaxAtHotel> taxesAtHotel;
+
+    @JsonProperty("test") private Boolean test;
 
     @JsonProperty("time_zone") private String timeZone;
 
@@ -344,6 +346,19 @@ public final class ChannelDelivery {
     }
 
     /**
+     * The fee of a cancellation, a no-show or an early departure.
+     */
+    public Money fee() {
+        return fee;
+    }
+
+    /** Sets {@link #fee()}. */
+    public ChannelDelivery fee(Money fee) {
+        this.fee = fee;
+        return this;
+    }
+
+    /**
      * The fee if the guest or partner cancelled it now. It can exceed {@code paid}: then the saved card is charged the
      * rest.
      */
@@ -371,7 +386,7 @@ public final class ChannelDelivery {
     }
 
     /**
-     * The guest's record at the property, once the reservation is confirmed. Only for its staff with
+     * The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
      * {@code reservations:read}.
      */
     public String guestId() {
@@ -538,19 +553,6 @@ public final class ChannelDelivery {
     /** Sets {@link #payoutDue()}. */
     public ChannelDelivery payoutDue(Money payoutDue) {
         this.payoutDue = payoutDue;
-        return this;
-    }
-
-    /**
-     * The fee of a cancellation, a no-show or an early departure.
-     */
-    public Money penalty() {
-        return penalty;
-    }
-
-    /** Sets {@link #penalty()}. */
-    public ChannelDelivery penalty(Money penalty) {
-        this.penalty = penalty;
         return this;
     }
 
@@ -747,6 +749,19 @@ public final class ChannelDelivery {
     /** Sets {@link #taxesAtHotel()}. */
     public ChannelDelivery taxesAtHotel(List<TaxAtHotel> taxesAtHotel) {
         this.taxesAtHotel = taxesAtHotel;
+        return this;
+    }
+
+    /**
+     * Whether it was made with a test bank, or at a demo hotel.
+     */
+    public Boolean test() {
+        return test;
+    }
+
+    /** Sets {@link #test()}. */
+    public ChannelDelivery test(boolean test) {
+        this.test = test;
         return this;
     }
 

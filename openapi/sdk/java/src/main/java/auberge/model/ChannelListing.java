@@ -5,16 +5,16 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A property at the channel manager.
+ * A hotel at the channel manager.
  */
 public final class ChannelListing {
     @JsonProperty("currency") private String currency;
 
     @JsonProperty("external_id") private String externalId;
 
-    @JsonProperty("name") private String name;
+    @JsonProperty("external_rooms") private List<ChannelListingRoom> externalRooms;
 
-    @JsonProperty("rooms") private List<ChannelListingRoom> rooms;
+    @JsonProperty("name") private String name;
 
     /**
      * Unless it is the hotel's currency, no price is sent.
@@ -43,6 +43,19 @@ public final class ChannelListing {
     }
 
     /**
+     * Its room types.
+     */
+    public List<ChannelListingRoom> externalRooms() {
+        return externalRooms;
+    }
+
+    /** Sets {@link #externalRooms()}. */
+    public ChannelListing externalRooms(List<ChannelListingRoom> externalRooms) {
+        this.externalRooms = externalRooms;
+        return this;
+    }
+
+    /**
      * Its name there.
      */
     public String name() {
@@ -52,19 +65,6 @@ public final class ChannelListing {
     /** Sets {@link #name()}. */
     public ChannelListing name(String name) {
         this.name = name;
-        return this;
-    }
-
-    /**
-     * Its room types.
-     */
-    public List<ChannelListingRoom> rooms() {
-        return rooms;
-    }
-
-    /** Sets {@link #rooms()}. */
-    public ChannelListing rooms(List<ChannelListingRoom> rooms) {
-        this.rooms = rooms;
         return this;
     }
 }

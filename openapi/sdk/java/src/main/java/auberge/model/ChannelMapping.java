@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The room types and rate plans that a property at the channel manager sells.
+ * The room types and rate plans that a listing at the channel manager sells.
  */
 public final class ChannelMapping {
     @JsonProperty("external_id") private String externalId;
 
-    @JsonProperty("rooms") private List<ChannelRoomMapping> rooms;
+    @JsonProperty("room_mappings") private List<ChannelRoomMapping> roomMappings;
 
     /**
      * One of the connection's {@code listings}.
@@ -29,13 +29,13 @@ public final class ChannelMapping {
      * Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
      * first.
      */
-    public List<ChannelRoomMapping> rooms() {
-        return rooms;
+    public List<ChannelRoomMapping> roomMappings() {
+        return roomMappings;
     }
 
-    /** Sets {@link #rooms()}. */
-    public ChannelMapping rooms(List<ChannelRoomMapping> rooms) {
-        this.rooms = rooms;
+    /** Sets {@link #roomMappings()}. */
+    public ChannelMapping roomMappings(List<ChannelRoomMapping> roomMappings) {
+        this.roomMappings = roomMappings;
         return this;
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * The latest message about a portal's booking.
  */
 public final class ChannelMessage {
-    @JsonProperty("amounts") private ChannelAmounts amounts;
+    @JsonProperty("booking_amounts") private ChannelAmounts bookingAmounts;
 
     @JsonProperty("cancelled") private boolean cancelled;
 
@@ -41,13 +41,13 @@ public final class ChannelMessage {
     /**
      * Its amounts as they were read.
      */
-    public ChannelAmounts amounts() {
-        return amounts;
+    public ChannelAmounts bookingAmounts() {
+        return bookingAmounts;
     }
 
-    /** Sets {@link #amounts()}. */
-    public ChannelMessage amounts(ChannelAmounts amounts) {
-        this.amounts = amounts;
+    /** Sets {@link #bookingAmounts()}. */
+    public ChannelMessage bookingAmounts(ChannelAmounts bookingAmounts) {
+        this.bookingAmounts = bookingAmounts;
         return this;
     }
 

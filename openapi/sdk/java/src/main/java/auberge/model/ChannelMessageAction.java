@@ -9,11 +9,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
  */
 public enum ChannelMessageAction {
     DISMISS("dismiss"),
-    MAP_ROOM("map_room"),
-    SET_RATE("set_rate"),
     KEEP_DESK("keep_desk"),
     TAKE_CHANNEL("take_channel"),
-    ACCEPT("accept"),
     SAME_BOOKING("same_booking"),
     OTHER_BOOKING("other_booking"),
     /** A value that this version of the package does not know. */

@@ -14,7 +14,7 @@ public final class ChannelPreview {
 
     @JsonProperty("mapping") private ChannelMapping mapping;
 
-    @JsonProperty("rooms") private List<ChannelPreviewRoom> rooms;
+    @JsonProperty("room_previews") private List<ChannelPreviewRoom> roomPreviews;
 
     /**
      * Only with a stored mapping, until the connection is first switched on. {@code compareChannelConnection} has them
@@ -59,13 +59,13 @@ public final class ChannelPreview {
     /**
      * The mapped rooms.
      */
-    public List<ChannelPreviewRoom> rooms() {
-        return rooms;
+    public List<ChannelPreviewRoom> roomPreviews() {
+        return roomPreviews;
     }
 
-    /** Sets {@link #rooms()}. */
-    public ChannelPreview rooms(List<ChannelPreviewRoom> rooms) {
-        this.rooms = rooms;
+    /** Sets {@link #roomPreviews()}. */
+    public ChannelPreview roomPreviews(List<ChannelPreviewRoom> roomPreviews) {
+        this.roomPreviews = roomPreviews;
         return this;
     }
 }

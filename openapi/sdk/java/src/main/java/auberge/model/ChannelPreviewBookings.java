@@ -45,7 +45,7 @@ public final class ChannelPreviewBookings {
     }
 
     /**
-     * Those that the property does not have yet.
+     * Those that the hotel does not have yet.
      */
     public int newCount() {
         return newCount;

@@ -4,7 +4,8 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests.
+ * The rate plan of a rate at the channel manager. It is priced for that rate's number of guests, so a rate plan
+ * with prices by occupancy is mapped to several.
  */
 public final class ChannelRateMapping {
     @JsonProperty("external_id") private String externalId;

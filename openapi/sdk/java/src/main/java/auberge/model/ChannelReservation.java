@@ -94,7 +94,7 @@ public final class ChannelReservation {
     }
 
     /**
-     * The tourist tax within the totals. It replaces the property's own.
+     * The tourist tax within the totals. It replaces the hotel's own.
      */
     public Money includedTouristTax() {
         return includedTouristTax;
@@ -107,7 +107,7 @@ public final class ChannelReservation {
     }
 
     /**
-     * The amount that the guest has paid to the property at the channel manager, less refunds. By default 0, or as
+     * The amount that the guest has paid to the hotel at the channel manager, less refunds. By default 0, or as
      * before if there are no {@code stays}.
      */
     public Money paid() {
@@ -187,7 +187,7 @@ public final class ChannelReservation {
 
     /**
      * {@code in_total}: the totals contain it. {@code at_hotel}: the guest pays it there. {@code remitted_by_channel}: the portal pays
-     * it to the authority, and the totals do not contain it. By default it is as in the property's own prices.
+     * it to the authority, and the totals do not contain it. By default it is as in the hotel's own prices.
      */
     public ChannelTouristTax touristTax() {
         return touristTax;

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * The status of a reservation at its portal.
  */
 public enum ChannelStatus {
+    REQUESTED("requested"),
     CONFIRMED("confirmed"),
     CANCELLED("cancelled"),
-    REQUESTED("requested"),
     NO_SHOW("no_show"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");

@@ -19,7 +19,7 @@ public final class ChannelStay {
 
     @JsonProperty("guest_name") private String guestName;
 
-    @JsonProperty("nights") private List<Long> nights;
+    @JsonProperty("night_amounts") private List<Long> nightAmounts;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
@@ -96,13 +96,13 @@ public final class ChannelStay {
      * The price of each night, in the unit of {@code total.amount}. They share the total in this proportion, and by
      * default equally.
      */
-    public List<Long> nights() {
-        return nights;
+    public List<Long> nightAmounts() {
+        return nightAmounts;
     }
 
-    /** Sets {@link #nights()}. */
-    public ChannelStay nights(List<Long> nights) {
-        this.nights = nights;
+    /** Sets {@link #nightAmounts()}. */
+    public ChannelStay nightAmounts(List<Long> nightAmounts) {
+        this.nightAmounts = nightAmounts;
         return this;
     }
 
@@ -121,7 +121,7 @@ public final class ChannelStay {
     }
 
     /**
-     * The room type. If the property has none with this id, staff maps it.
+     * The room type. If the hotel has none with this id, staff maps it.
      */
     public String roomTypeId() {
         return roomTypeId;

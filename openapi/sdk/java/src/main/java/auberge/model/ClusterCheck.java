@@ -8,23 +8,36 @@ import java.util.List;
  * The result of a check
  */
 public final class ClusterCheck {
+    @JsonProperty("checked_group_count") private int checkedGroupCount;
+
     @JsonProperty("checking") private String checking;
 
-    @JsonProperty("groups") private int groups;
-
-    @JsonProperty("groups_total") private int groupsTotal;
+    @JsonProperty("group_count") private int groupCount;
 
     @JsonProperty("next_id") private String nextId;
 
     @JsonProperty("not_checked") private List<String> notChecked;
 
-    @JsonProperty("replicas") private int replicas;
+    @JsonProperty("replica_count") private int replicaCount;
 
     @JsonProperty("rows") private long rows;
 
     @JsonProperty("seconds") private double seconds;
 
     @JsonProperty("violations") private List<String> violations;
+
+    /**
+     * Number of groups that were checked
+     */
+    public int checkedGroupCount() {
+        return checkedGroupCount;
+    }
+
+    /** Sets {@link #checkedGroupCount()}. */
+    public ClusterCheck checkedGroupCount(int checkedGroupCount) {
+        this.checkedGroupCount = checkedGroupCount;
+        return this;
+    }
 
     /**
      * The group that is being checked
@@ -40,28 +53,15 @@ public final class ClusterCheck {
     }
 
     /**
-     * Number of groups that were checked
-     */
-    public int groups() {
-        return groups;
-    }
-
-    /** Sets {@link #groups()}. */
-    public ClusterCheck groups(int groups) {
-        this.groups = groups;
-        return this;
-    }
-
-    /**
      * Number of all groups
      */
-    public int groupsTotal() {
-        return groupsTotal;
+    public int groupCount() {
+        return groupCount;
     }
 
-    /** Sets {@link #groupsTotal()}. */
-    public ClusterCheck groupsTotal(int groupsTotal) {
-        this.groupsTotal = groupsTotal;
+    /** Sets {@link #groupCount()}. */
+    public ClusterCheck groupCount(int groupCount) {
+        this.groupCount = groupCount;
         return this;
     }
 
@@ -94,13 +94,13 @@ public final class ClusterCheck {
     /**
      * Number of replicas that were compared
      */
-    public int replicas() {
-        return replicas;
+    public int replicaCount() {
+        return replicaCount;
     }
 
-    /** Sets {@link #replicas()}. */
-    public ClusterCheck replicas(int replicas) {
-        this.replicas = replicas;
+    /** Sets {@link #replicaCount()}. */
+    public ClusterCheck replicaCount(int replicaCount) {
+        this.replicaCount = replicaCount;
         return this;
     }
 

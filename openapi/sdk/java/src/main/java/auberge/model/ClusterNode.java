@@ -17,17 +17,17 @@ public final class ClusterNode {
 
     @JsonProperty("disk_free_bytes") private Long diskFreeBytes;
 
-    @JsonProperty("groups") private int groups;
-
     @JsonProperty("labels") private List<String> labels;
 
-    @JsonProperty("leaders") private int leaders;
+    @JsonProperty("leader_count") private int leaderCount;
 
     @JsonProperty("link_address") private String linkAddress;
 
     @JsonProperty("name") private String name;
 
     @JsonProperty("quorum") private String quorum;
+
+    @JsonProperty("replica_count") private int replicaCount;
 
     @JsonProperty("restarts") private long restarts;
 
@@ -98,19 +98,6 @@ public final class ClusterNode {
     }
 
     /**
-     * Number of replicas
-     */
-    public int groups() {
-        return groups;
-    }
-
-    /** Sets {@link #groups()}. */
-    public ClusterNode groups(int groups) {
-        this.groups = groups;
-        return this;
-    }
-
-    /**
      * Labels for placement rules
      */
     public List<String> labels() {
@@ -126,13 +113,13 @@ public final class ClusterNode {
     /**
      * Number of groups that it leads
      */
-    public int leaders() {
-        return leaders;
+    public int leaderCount() {
+        return leaderCount;
     }
 
-    /** Sets {@link #leaders()}. */
-    public ClusterNode leaders(int leaders) {
-        this.leaders = leaders;
+    /** Sets {@link #leaderCount()}. */
+    public ClusterNode leaderCount(int leaderCount) {
+        this.leaderCount = leaderCount;
         return this;
     }
 
@@ -172,6 +159,19 @@ public final class ClusterNode {
     /** Sets {@link #quorum()}. */
     public ClusterNode quorum(String quorum) {
         this.quorum = quorum;
+        return this;
+    }
+
+    /**
+     * Number of replicas
+     */
+    public int replicaCount() {
+        return replicaCount;
+    }
+
+    /** Sets {@link #replicaCount()}. */
+    public ClusterNode replicaCount(int replicaCount) {
+        this.replicaCount = replicaCount;
         return this;
     }
 

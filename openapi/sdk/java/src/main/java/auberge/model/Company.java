@@ -2,10 +2,11 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.List;
 
 /**
- * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ * A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
  */
 public final class Company {
     @JsonProperty("active") private boolean active;
@@ -45,6 +46,8 @@ public final class Company {
     @JsonProperty("promo_code_bills_account") private boolean promoCodeBillsAccount;
 
     @JsonProperty("rate_plan_ids") private List<String> ratePlanIds;
+
+    @JsonProperty("updated_at") private Instant updatedAt;
 
     @JsonProperty("vat_id") private String vatId;
 
@@ -155,7 +158,7 @@ public final class Company {
     }
 
     /**
-     * The property.
+     * The hotel.
      */
     public String hotelId() {
         return hotelId;
@@ -194,7 +197,7 @@ public final class Company {
     }
 
     /**
-     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the property's.
+     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the hotel's.
      */
     public String language() {
         return language;
@@ -259,7 +262,7 @@ public final class Company {
     }
 
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     public String promoCode() {
         return promoCode;
@@ -294,6 +297,19 @@ public final class Company {
     /** Sets {@link #ratePlanIds()}. */
     public Company ratePlanIds(List<String> ratePlanIds) {
         this.ratePlanIds = ratePlanIds;
+        return this;
+    }
+
+    /**
+     * When its details were last changed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Company updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 

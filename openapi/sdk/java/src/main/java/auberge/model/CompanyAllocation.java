@@ -7,27 +7,27 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The part of a payment or a write-off that settles another entry.
  */
 public final class CompanyAllocation {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("entry_number") private long entryNumber;
 
     @JsonProperty("invoice_id") private String invoiceId;
 
     /**
-     * The part.
+     * The part, in minor units of the entry's currency.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CompanyAllocation amount(Money amount) {
+    public CompanyAllocation amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
-     * The {@code number} of the other entry.
+     * The other entry.
      */
     public long entryNumber() {
         return entryNumber;

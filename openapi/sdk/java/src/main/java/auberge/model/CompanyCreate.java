@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ * A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
  */
 public final class CompanyCreate {
     @JsonProperty("active") private Boolean active;
@@ -164,7 +164,7 @@ public final class CompanyCreate {
     }
 
     /**
-     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the property's.
+     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the hotel's.
      */
     public String language() {
         return language;
@@ -229,7 +229,7 @@ public final class CompanyCreate {
     }
 
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     public String promoCode() {
         return promoCode;

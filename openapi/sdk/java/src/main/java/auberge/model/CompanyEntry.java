@@ -11,7 +11,7 @@ import java.util.List;
 public final class CompanyEntry {
     @JsonProperty("allocations") private List<CompanyAllocation> allocations;
 
-    @JsonProperty("amount") private Balance amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("by") private String by;
 
@@ -19,9 +19,13 @@ public final class CompanyEntry {
 
     @JsonProperty("cancels_entry_number") private Long cancelsEntryNumber;
 
+    @JsonProperty("currency") private String currency;
+
     @JsonProperty("date") private LocalDate date;
 
     @JsonProperty("due_on") private LocalDate dueOn;
+
+    @JsonProperty("entry_number") private long entryNumber;
 
     @JsonProperty("invoice_id") private String invoiceId;
 
@@ -29,11 +33,9 @@ public final class CompanyEntry {
 
     @JsonProperty("kind") private CompanyEntryKind kind;
 
-    @JsonProperty("method") private String method;
-
-    @JsonProperty("number") private long number;
-
     @JsonProperty("open") private Balance open;
+
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reason") private String reason;
 
@@ -59,14 +61,14 @@ public final class CompanyEntry {
     }
 
     /**
-     * Positive if it raises the company's debt.
+     * In minor units; positive if it raises the company's debt.
      */
-    public Balance amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CompanyEntry amount(Balance amount) {
+    public CompanyEntry amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -85,7 +87,7 @@ public final class CompanyEntry {
     }
 
     /**
-     * The {@code number} of the entry that has cancelled this one.
+     * The entry that has cancelled this one.
      */
     public Long cancelledByEntryNumber() {
         return cancelledByEntryNumber;
@@ -98,7 +100,7 @@ public final class CompanyEntry {
     }
 
     /**
-     * The {@code number} of the entry that this one cancels.
+     * The entry that this one cancels.
      */
     public Long cancelsEntryNumber() {
         return cancelsEntryNumber;
@@ -107,6 +109,19 @@ public final class CompanyEntry {
     /** Sets {@link #cancelsEntryNumber()}. */
     public CompanyEntry cancelsEntryNumber(long cancelsEntryNumber) {
         this.cancelsEntryNumber = cancelsEntryNumber;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217), such as {@code EUR}.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public CompanyEntry currency(String currency) {
+        this.currency = currency;
         return this;
     }
 
@@ -133,6 +148,19 @@ public final class CompanyEntry {
     /** Sets {@link #dueOn()}. */
     public CompanyEntry dueOn(LocalDate dueOn) {
         this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
+     * Counts the entries of the account, from 1.
+     */
+    public long entryNumber() {
+        return entryNumber;
+    }
+
+    /** Sets {@link #entryNumber()}. */
+    public CompanyEntry entryNumber(long entryNumber) {
+        this.entryNumber = entryNumber;
         return this;
     }
 
@@ -176,32 +204,6 @@ public final class CompanyEntry {
     }
 
     /**
-     * How a payment was made.
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public CompanyEntry method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * Counts the entries of the account, from 1.
-     */
-    public long number() {
-        return number;
-    }
-
-    /** Sets {@link #number()}. */
-    public CompanyEntry number(long number) {
-        this.number = number;
-        return this;
-    }
-
-    /**
      * The part that is not settled: positive for an invoice, and negative for the credit of a payment.
      */
     public Balance open() {
@@ -211,6 +213,19 @@ public final class CompanyEntry {
     /** Sets {@link #open()}. */
     public CompanyEntry open(Balance open) {
         this.open = open;
+        return this;
+    }
+
+    /**
+     * How a payment was made.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public CompanyEntry paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 

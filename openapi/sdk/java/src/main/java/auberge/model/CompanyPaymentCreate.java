@@ -6,30 +6,28 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * Money that a company has paid, or that it has got back.
+ * Money that a company has paid.
  */
 public final class CompanyPaymentCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("invoice_ids") private List<String> invoiceIds;
 
-    @JsonProperty("method") private String method;
-
-    @JsonProperty("pay_out") private Boolean payOut;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("value_date") private LocalDate valueDate;
 
     /**
-     * In the currency of the property.
+     * In minor units of the hotel's currency.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CompanyPaymentCreate amount(Money amount) {
+    public CompanyPaymentCreate amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -49,28 +47,15 @@ public final class CompanyPaymentCreate {
     }
 
     /**
-     * {@code bank_transfer} by default, {@code cash}, {@code card_terminal}, or the id of one of the property's {@code payment_methods}.
+     * {@code bank_transfer}, {@code cash}, {@code card_terminal}, or the id of one of the hotel's {@code payment_methods}.
      */
-    public String method() {
-        return method;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #method()}. */
-    public CompanyPaymentCreate method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * Records a refund instead: the property has paid this much of the company's credit back to it.
-     */
-    public Boolean payOut() {
-        return payOut;
-    }
-
-    /** Sets {@link #payOut()}. */
-    public CompanyPaymentCreate payOut(boolean payOut) {
-        this.payOut = payOut;
+    /** Sets {@link #paymentMethod()}. */
+    public CompanyPaymentCreate paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 

@@ -5,47 +5,34 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 
 /**
- * A portal's payout, a payment net of commission, or commission that the property has paid.
+ * A portal's payout, a payment net of commission, or commission that the hotel has paid.
  */
 public final class CompanyPayoutCreate {
-    @JsonProperty("amount") private Money amount;
-
-    @JsonProperty("method") private String method;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("pay_out") private Boolean payOut;
+
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("value_date") private LocalDate valueDate;
 
     /**
-     * In the currency of the property.
+     * In minor units of the hotel's currency.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CompanyPayoutCreate amount(Money amount) {
+    public CompanyPayoutCreate amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
-     * {@code bank_transfer} by default, {@code cash}, {@code card_terminal}, or the id of one of the property's {@code payment_methods}.
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public CompanyPayoutCreate method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * The property has paid it to the company. That also needs {@code refunds:write}, and people need a recent sign-in.
+     * The hotel has paid it to the company. That also needs {@code refunds:write}, and people need a recent sign-in.
      */
     public Boolean payOut() {
         return payOut;
@@ -54,6 +41,19 @@ public final class CompanyPayoutCreate {
     /** Sets {@link #payOut()}. */
     public CompanyPayoutCreate payOut(boolean payOut) {
         this.payOut = payOut;
+        return this;
+    }
+
+    /**
+     * {@code bank_transfer}, {@code cash}, {@code card_terminal}, or the id of one of the hotel's {@code payment_methods}.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public CompanyPayoutCreate paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 
@@ -71,7 +71,7 @@ public final class CompanyPayoutCreate {
     }
 
     /**
-     * The day on which the money moved, today at the latest.
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
      */
     public LocalDate valueDate() {
         return valueDate;

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The amounts between the property and a portal or an agent for one reservation.
+ * The amounts between the hotel and a portal or an agent for one reservation.
  */
 public final class CompanyReservationItem {
     @JsonProperty("collected") private Balance collected;
@@ -27,7 +27,7 @@ public final class CompanyReservationItem {
     }
 
     /**
-     * The commission that the property owes.
+     * The commission that the hotel owes.
      */
     public Balance commission() {
         return commission;

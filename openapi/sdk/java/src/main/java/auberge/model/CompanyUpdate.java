@@ -120,7 +120,7 @@ public final class CompanyUpdate {
     }
 
     /**
-     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the property's.
+     * The language of its invoices (such as {@code de} or {@code pt-PT}); by default the hotel's.
      */
     public CompanyUpdate language(String language) {
         this.language = Optional.ofNullable(language);
@@ -160,7 +160,7 @@ public final class CompanyUpdate {
     }
 
     /**
-     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     * The code with which guests book its rate plans. No promotion and no other company of the hotel has it.
      */
     public CompanyUpdate promoCode(String promoCode) {
         this.promoCode = Optional.ofNullable(promoCode);

@@ -4,10 +4,10 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * An amount that the property gives up.
+ * An amount that the hotel gives up.
  */
 public final class CompanyWriteOffCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("entry_number") private long entryNumber;
 
@@ -16,20 +16,20 @@ public final class CompanyWriteOffCreate {
     @JsonProperty("reason") private String reason;
 
     /**
-     * At most its open amount, in the currency of the property.
+     * At most its open amount, in minor units of the hotel's currency.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CompanyWriteOffCreate amount(Money amount) {
+    public CompanyWriteOffCreate amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
-     * The {@code number} of one of the account's {@code open_items}: an invoice, or a payment with credit.
+     * One of the account's {@code open_items}: an invoice, or a payment with credit.
      */
     public long entryNumber() {
         return entryNumber;

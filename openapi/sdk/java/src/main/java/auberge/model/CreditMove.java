@@ -7,25 +7,25 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * Credit that moves to another reservation.
  */
 public final class CreditMove {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("reservation_id") private String reservationId;
 
     /**
-     * In the payment's currency. By default the payer's credit, as far as the payment reaches.
+     * In minor units of the payment's currency. By default the payer's credit, as far as the payment reaches.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public CreditMove amount(Money amount) {
+    public CreditMove amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
-     * The reservation that gets it: another one of the property, in the same currency, that has been confirmed.
+     * The reservation that gets it: another one of the hotel, in the same currency, that has been confirmed.
      */
     public String reservationId() {
         return reservationId;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The order of day, month and year.
+ * The meaning of {@code 01/02/2027}.
  */
 public enum DateOrder {
     DMY("dmy"),

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The sign before the decimals of an amount.
+ * The sign before the decimals, which decides the meaning of {@code 1,200}.
  */
 public enum DecimalMark {
     POINT("point"),

@@ -14,7 +14,7 @@ public final class Derivation {
 
     @JsonProperty("percent") private Double percent;
 
-    @JsonProperty("rate_plan") private String ratePlan;
+    @JsonProperty("rate_plan_name") private String ratePlanName;
 
     /**
      * Signed minor units for each room and night.
@@ -56,15 +56,15 @@ public final class Derivation {
     }
 
     /**
-     * The reference or the name of a rate plan of the same room type. It may be off sale.
+     * The name of a rate plan of the same room type, or its reference. It may be off sale.
      */
-    public String ratePlan() {
-        return ratePlan;
+    public String ratePlanName() {
+        return ratePlanName;
     }
 
-    /** Sets {@link #ratePlan()}. */
-    public Derivation ratePlan(String ratePlan) {
-        this.ratePlan = ratePlan;
+    /** Sets {@link #ratePlanName()}. */
+    public Derivation ratePlanName(String ratePlanName) {
+        this.ratePlanName = ratePlanName;
         return this;
     }
 }

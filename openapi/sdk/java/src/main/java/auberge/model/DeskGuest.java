@@ -31,7 +31,7 @@ public final class DeskGuest {
     }
 
     /**
-     * The email address; without one, no mails are sent.
+     * The email address, which receives the confirmation. Without one, no mails are sent.
      */
     public String email() {
         return email;

@@ -35,9 +35,9 @@ public final class DeskReservationCreate {
 
     @JsonProperty("override_reason") private String overrideReason;
 
-    @JsonProperty("payment") private DeskPaymentPlace payment;
+    @JsonProperty("payment_mode") private PaymentMode paymentMode;
 
-    @JsonProperty("payment_terms") private String paymentTerms;
+    @JsonProperty("payment_terms_name") private String paymentTermsName;
 
     @JsonProperty("portal") private ReservationPortalCreate portal;
 
@@ -64,7 +64,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * The name of one of the property's {@code cancellation_policies}, in place of the rate plan's.
+     * The name of one of the hotel's {@code cancellation_policies}, in place of the rate plan's.
      */
     public String cancellationPolicy() {
         return cancellationPolicy;
@@ -91,7 +91,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * Whether the guests leave on the day of their arrival. The offer is for that night, and {@code payment} is
+     * Whether the guests leave on the day of their arrival. The offer is for that night, and {@code payment_mode} is
      * {@code at_hotel}. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
      * reports count no night.
      */
@@ -106,7 +106,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * The last day to pay the deposit, from today to the check-in date. By default after the property's
+     * The last day to pay the deposit, from today to the check-in date. By default after the hotel's
      * {@code transfer_days}.
      */
     public LocalDate depositDueOn() {
@@ -188,7 +188,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * The sealed offer. Required without {@code stays}.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers{@code  without }reservation_id{@code . Required without }stays`.
      */
     public String offer() {
         return offer;
@@ -202,7 +202,7 @@ public final class DeskReservationCreate {
 
     /**
      * Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
-     * is mailed an offer, and accepts it as {@code payment} says. A reservation for 0 is confirmed all the same.
+     * is mailed an offer, and accepts it as {@code payment_mode} says. A reservation for 0 is confirmed all the same.
      */
     public LocalDate optionUntil() {
         return optionUntil;
@@ -229,30 +229,30 @@ public final class DeskReservationCreate {
 
     /**
      * How the guest pays. By default {@code deposit}, and for an option {@code card}. {@code deposit}: confirmed at once, and the
-     * amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. {@code link}:
-     * the same, with a payment link by mail. {@code at_hotel}: confirmed at once, with nothing due before the arrival.
-     * {@code card}: held until it is paid.
+     * amount that the terms ask for in advance is due by a date, by transfer if the hotel has an IBAN. {@code link}: the
+     * same, with a payment link by mail. {@code at_hotel}: confirmed at once, with nothing due before the arrival. {@code card}:
+     * held until it is paid.
      */
-    public DeskPaymentPlace payment() {
-        return payment;
+    public PaymentMode paymentMode() {
+        return paymentMode;
     }
 
-    /** Sets {@link #payment()}. */
-    public DeskReservationCreate payment(DeskPaymentPlace payment) {
-        this.payment = payment;
+    /** Sets {@link #paymentMode()}. */
+    public DeskReservationCreate paymentMode(PaymentMode paymentMode) {
+        this.paymentMode = paymentMode;
         return this;
     }
 
     /**
-     * The name of one of the property's {@code payment_terms}, in place of the rate plan's. Not with {@code at_hotel}.
+     * The name of one of the hotel's {@code payment_terms}, in place of the rate plan's. Not with {@code at_hotel}.
      */
-    public String paymentTerms() {
-        return paymentTerms;
+    public String paymentTermsName() {
+        return paymentTermsName;
     }
 
-    /** Sets {@link #paymentTerms()}. */
-    public DeskReservationCreate paymentTerms(String paymentTerms) {
-        this.paymentTerms = paymentTerms;
+    /** Sets {@link #paymentTermsName()}. */
+    public DeskReservationCreate paymentTermsName(String paymentTermsName) {
+        this.paymentTermsName = paymentTermsName;
         return this;
     }
 
@@ -312,7 +312,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     public List<StayCreate> stays() {
         return stays;

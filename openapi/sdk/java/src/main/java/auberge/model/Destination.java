@@ -63,7 +63,7 @@ public final class Destination {
     }
 
     /**
-     * The id. Pass that of a city or a region as {@code city} to {@code GET /v1/hotels}.
+     * The id. Pass that of a city or a region as {@code city} to {@code GET /v1/search/hotels}.
      */
     public String id() {
         return id;

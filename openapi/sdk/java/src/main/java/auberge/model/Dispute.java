@@ -8,11 +8,13 @@ import java.time.Instant;
  * A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
  */
 public final class Dispute {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("bank_reference") private String bankReference;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("funds_withdrawn") private boolean fundsWithdrawn;
 
@@ -25,14 +27,14 @@ public final class Dispute {
     @JsonProperty("status") private DisputeStatus status;
 
     /**
-     * The disputed amount.
+     * The disputed amount, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public Dispute amount(Money amount) {
+    public Dispute amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -60,6 +62,19 @@ public final class Dispute {
     /** Sets {@link #createdAt()}. */
     public Dispute createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217), such as {@code EUR}.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public Dispute currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

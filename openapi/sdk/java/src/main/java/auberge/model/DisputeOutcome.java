@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * How the bank has decided a dispute.
+ * How the bank has decided a dispute: if it is {@code won}, the hotel keeps the money; if it is {@code lost}, the cardholder
+ * does.
  */
 public enum DisputeOutcome {
     WON("won"),

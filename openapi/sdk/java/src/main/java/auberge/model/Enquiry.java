@@ -132,7 +132,7 @@ public final class Enquiry {
     }
 
     /**
-     * The property.
+     * The hotel.
      */
     public String hotelId() {
         return hotelId;

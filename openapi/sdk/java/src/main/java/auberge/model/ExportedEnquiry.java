@@ -117,7 +117,7 @@ public final class ExportedEnquiry {
     }
 
     /**
-     * The property
+     * The hotel
      */
     public String hotelId() {
         return hotelId;

@@ -17,7 +17,7 @@ public final class ExportedGuest {
 
     @JsonProperty("id") private String id;
 
-    @JsonProperty("notes") private List<String> notes;
+    @JsonProperty("note_texts") private List<String> noteTexts;
 
     @JsonProperty("other_texts") private List<String> otherTexts;
 
@@ -48,7 +48,7 @@ public final class ExportedGuest {
     }
 
     /**
-     * The property
+     * The hotel
      */
     public String hotelId() {
         return hotelId;
@@ -76,13 +76,13 @@ public final class ExportedGuest {
     /**
      * Notes of the hotel's staff
      */
-    public List<String> notes() {
-        return notes;
+    public List<String> noteTexts() {
+        return noteTexts;
     }
 
-    /** Sets {@link #notes()}. */
-    public ExportedGuest notes(List<String> notes) {
-        this.notes = notes;
+    /** Sets {@link #noteTexts()}. */
+    public ExportedGuest noteTexts(List<String> noteTexts) {
+        this.noteTexts = noteTexts;
         return this;
     }
 

@@ -28,7 +28,7 @@ public final class ExportedMessage {
     }
 
     /**
-     * The property
+     * The hotel
      */
     public String hotelId() {
         return hotelId;

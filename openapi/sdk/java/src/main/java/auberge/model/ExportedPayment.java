@@ -9,11 +9,13 @@ import java.util.List;
  * A payment in an export.
  */
 public final class ExportedPayment {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("bank_reference") private String bankReference;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("email") private String email;
 
@@ -21,29 +23,29 @@ public final class ExportedPayment {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
-    @JsonProperty("method") private String method;
-
-    @JsonProperty("method_name") private String methodName;
-
     @JsonProperty("name") private String name;
 
-    @JsonProperty("notes") private List<String> notes;
+    @JsonProperty("note_texts") private List<String> noteTexts;
+
+    @JsonProperty("payment_method") private String paymentMethod;
+
+    @JsonProperty("payment_method_name") private String paymentMethodName;
 
     @JsonProperty("receipt_number") private String receiptNumber;
 
-    @JsonProperty("refunds") private List<Money> refunds;
+    @JsonProperty("refund_amounts") private List<Long> refundAmounts;
 
     @JsonProperty("reservation_id") private String reservationId;
 
     /**
-     * An amount of money.
+     * In minor units
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public ExportedPayment amount(Money amount) {
+    public ExportedPayment amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -71,6 +73,19 @@ public final class ExportedPayment {
     /** Sets {@link #createdAt()}. */
     public ExportedPayment createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The currency of the amount and the refunds
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public ExportedPayment currency(String currency) {
+        this.currency = currency;
         return this;
     }
 
@@ -114,32 +129,6 @@ public final class ExportedPayment {
     }
 
     /**
-     * How it was paid
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public ExportedPayment method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * The masked card, or the method at the hotel
-     */
-    public String methodName() {
-        return methodName;
-    }
-
-    /** Sets {@link #methodName()}. */
-    public ExportedPayment methodName(String methodName) {
-        this.methodName = methodName;
-        return this;
-    }
-
-    /**
      * The guest's name on the receipt
      */
     public String name() {
@@ -155,13 +144,39 @@ public final class ExportedPayment {
     /**
      * The words of staff about its refunds
      */
-    public List<String> notes() {
-        return notes;
+    public List<String> noteTexts() {
+        return noteTexts;
     }
 
-    /** Sets {@link #notes()}. */
-    public ExportedPayment notes(List<String> notes) {
-        this.notes = notes;
+    /** Sets {@link #noteTexts()}. */
+    public ExportedPayment noteTexts(List<String> noteTexts) {
+        this.noteTexts = noteTexts;
+        return this;
+    }
+
+    /**
+     * How it was paid
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public ExportedPayment paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
+        return this;
+    }
+
+    /**
+     * The masked card, or the method at the hotel
+     */
+    public String paymentMethodName() {
+        return paymentMethodName;
+    }
+
+    /** Sets {@link #paymentMethodName()}. */
+    public ExportedPayment paymentMethodName(String paymentMethodName) {
+        this.paymentMethodName = paymentMethodName;
         return this;
     }
 
@@ -179,15 +194,15 @@ public final class ExportedPayment {
     }
 
     /**
-     * The amounts of its refunds
+     * The amounts of its refunds, in minor units
      */
-    public List<Money> refunds() {
-        return refunds;
+    public List<Long> refundAmounts() {
+        return refundAmounts;
     }
 
-    /** Sets {@link #refunds()}. */
-    public ExportedPayment refunds(List<Money> refunds) {
-        this.refunds = refunds;
+    /** Sets {@link #refundAmounts()}. */
+    public ExportedPayment refundAmounts(List<Long> refundAmounts) {
+        this.refundAmounts = refundAmounts;
         return this;
     }
 

@@ -28,7 +28,7 @@ public final class ExportedReservation {
 
     @JsonProperty("former_emails") private List<String> formerEmails;
 
-    @JsonProperty("guest") private Guest guest;
+    @JsonProperty("guest") private ReservationGuest guest;
 
     @JsonProperty("guests") private int guests;
 
@@ -42,7 +42,7 @@ public final class ExportedReservation {
 
     @JsonProperty("invoice_numbers") private List<String> invoiceNumbers;
 
-    @JsonProperty("notes") private List<String> notes;
+    @JsonProperty("note_texts") private List<String> noteTexts;
 
     @JsonProperty("other_texts") private List<String> otherTexts;
 
@@ -184,12 +184,12 @@ public final class ExportedReservation {
     /**
      * The guest of a reservation.
      */
-    public Guest guest() {
+    public ReservationGuest guest() {
         return guest;
     }
 
     /** Sets {@link #guest()}. */
-    public ExportedReservation guest(Guest guest) {
+    public ExportedReservation guest(ReservationGuest guest) {
         this.guest = guest;
         return this;
     }
@@ -275,13 +275,13 @@ public final class ExportedReservation {
     /**
      * Notes of the hotel's staff
      */
-    public List<String> notes() {
-        return notes;
+    public List<String> noteTexts() {
+        return noteTexts;
     }
 
-    /** Sets {@link #notes()}. */
-    public ExportedReservation notes(List<String> notes) {
-        this.notes = notes;
+    /** Sets {@link #noteTexts()}. */
+    public ExportedReservation noteTexts(List<String> noteTexts) {
+        this.noteTexts = noteTexts;
         return this;
     }
 

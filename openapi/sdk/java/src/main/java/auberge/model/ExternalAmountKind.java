@@ -7,11 +7,11 @@ import com.fasterxml.jackson.annotation.JsonValue;
 /**
  * An amount of a reservation from a portal or a former system: the {@code fee} for the portal's rooms that were given
  * up, the amount that it has {@code collected}, its {@code commission}, the money that was {@code paid} at the channel manager or
- * {@code paid_before} in a former system, or the part of that which the property has paid back.
+ * {@code paid_before} in a former system, or the part of that which the hotel has paid back.
  */
 public enum ExternalAmountKind {
-    COLLECTED("collected"),
     FEE("fee"),
+    COLLECTED("collected"),
     COMMISSION("commission"),
     PAID_BEFORE("paid_before"),
     PAID_BACK_IN_CASH("paid_back_in_cash"),

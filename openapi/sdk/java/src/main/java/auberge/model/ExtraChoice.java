@@ -25,7 +25,7 @@ public final class ExtraChoice {
     }
 
     /**
-     * The number of items or persons. Absent: one item, or all guests aged 2 and over.
+     * The number of items or persons; 0 is none. By default one item, or all guests aged 2 and over.
      */
     public Integer quantity() {
         return quantity;

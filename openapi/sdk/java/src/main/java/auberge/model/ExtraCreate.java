@@ -79,7 +79,7 @@ public final class ExtraCreate {
     }
 
     /**
-     * The name that guests see; unique within the property.
+     * The name that guests see; unique within the hotel.
      */
     public String name() {
         return name;
@@ -118,7 +118,7 @@ public final class ExtraCreate {
     }
 
     /**
-     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
+     * Its only tax: one of the hotel's {@code taxes}, whose changes it follows.
      */
     public ExtraTax tax() {
         return tax;

@@ -4,8 +4,8 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The tax on an extra. Choose one of the property's {@code taxes} by its {@code id} alone, or spell one out: it is then
- * added to them, unless they have it. Responses have all members.
+ * The tax on an extra. Choose one of the hotel's {@code taxes} by its {@code id} alone, or spell one out: it is then added
+ * to them, unless they have it. Responses have all members.
  */
 public final class ExtraTax {
     @JsonProperty("id") private String id;
@@ -19,7 +19,7 @@ public final class ExtraTax {
     @JsonProperty("percent") private Double percent;
 
     /**
-     * The id of one of the property's {@code taxes}. It is ignored if the other members describe another tax.
+     * The id of one of the hotel's {@code taxes}. It is ignored if the other members describe another tax.
      */
     public String id() {
         return id;

@@ -49,7 +49,7 @@ public final class ExtraUpdate {
     }
 
     /**
-     * The name that guests see; unique within the property.
+     * The name that guests see; unique within the hotel.
      */
     public ExtraUpdate name(String name) {
         this.name = name;
@@ -73,7 +73,7 @@ public final class ExtraUpdate {
     }
 
     /**
-     * Its only tax: one of the property's {@code taxes}, whose changes it follows.
+     * Its only tax: one of the hotel's {@code taxes}, whose changes it follows.
      */
     public ExtraUpdate tax(ExtraTax tax) {
         this.tax = Optional.ofNullable(tax);

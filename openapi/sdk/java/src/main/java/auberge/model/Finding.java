@@ -10,13 +10,15 @@ import java.util.List;
  * A difference between the bank, payments and reservations.
  */
 public final class Finding {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("booking_number") private String bookingNumber;
 
     @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("check_out") private LocalDate checkOut;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("ended_at") private Instant endedAt;
 
@@ -51,14 +53,14 @@ public final class Finding {
     @JsonProperty("reservation_id") private String reservationId;
 
     /**
-     * The captured amount, if the payment is known.
+     * The captured amount in minor units, if the payment is known.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public Finding amount(Money amount) {
+    public Finding amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -99,6 +101,19 @@ public final class Finding {
     /** Sets {@link #checkOut()}. */
     public Finding checkOut(LocalDate checkOut) {
         this.checkOut = checkOut;
+        return this;
+    }
+
+    /**
+     * The currency of {@code amount} (ISO 4217), such as {@code EUR}.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public Finding currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

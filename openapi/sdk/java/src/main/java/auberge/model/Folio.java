@@ -45,7 +45,7 @@ public final class Folio {
     }
 
     /**
-     * In the order of their posting. Lines are only appended: a correction is a line that {@code reverses} another.
+     * In the order of their posting. Lines are only appended: a correction is a line that reverses another.
      */
     public List<FolioLine> lines() {
         return lines;

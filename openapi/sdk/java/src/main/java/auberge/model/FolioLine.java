@@ -24,11 +24,11 @@ public final class FolioLine {
 
     @JsonProperty("liability") private Liability liability;
 
-    @JsonProperty("moved_from") private Integer movedFrom;
+    @JsonProperty("line_number") private int lineNumber;
+
+    @JsonProperty("moved_from_line_number") private Integer movedFromLineNumber;
 
     @JsonProperty("net_amount") private long netAmount;
-
-    @JsonProperty("number") private int number;
 
     @JsonProperty("paid_at_hotel") private Boolean paidAtHotel;
 
@@ -44,13 +44,13 @@ public final class FolioLine {
 
     @JsonProperty("reference") private String reference;
 
-    @JsonProperty("replaces") private Integer replaces;
+    @JsonProperty("replaces_line_number") private Integer replacesLineNumber;
 
     @JsonProperty("reservation_id") private String reservationId;
 
-    @JsonProperty("reverses") private Integer reverses;
+    @JsonProperty("reverses_line_number") private Integer reversesLineNumber;
 
-    @JsonProperty("split_from") private Integer splitFrom;
+    @JsonProperty("split_from_line_number") private Integer splitFromLineNumber;
 
     @JsonProperty("stay_id") private String stayId;
 
@@ -72,7 +72,7 @@ public final class FolioLine {
     }
 
     /**
-     * The currency of its amounts. Only in the list of a property's lines.
+     * The currency of its amounts. Only in the list of a hotel's lines, and from {@code getFolioLine}.
      */
     public String currency() {
         return currency;
@@ -153,16 +153,29 @@ public final class FolioLine {
     }
 
     /**
+     * Counts the lines, from 1.
+     */
+    public int lineNumber() {
+        return lineNumber;
+    }
+
+    /** Sets {@link #lineNumber()}. */
+    public FolioLine lineNumber(int lineNumber) {
+        this.lineNumber = lineNumber;
+        return this;
+    }
+
+    /**
      * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
      * line.
      */
-    public Integer movedFrom() {
-        return movedFrom;
+    public Integer movedFromLineNumber() {
+        return movedFromLineNumber;
     }
 
-    /** Sets {@link #movedFrom()}. */
-    public FolioLine movedFrom(int movedFrom) {
-        this.movedFrom = movedFrom;
+    /** Sets {@link #movedFromLineNumber()}. */
+    public FolioLine movedFromLineNumber(int movedFromLineNumber) {
+        this.movedFromLineNumber = movedFromLineNumber;
         return this;
     }
 
@@ -176,19 +189,6 @@ public final class FolioLine {
     /** Sets {@link #netAmount()}. */
     public FolioLine netAmount(long netAmount) {
         this.netAmount = netAmount;
-        return this;
-    }
-
-    /**
-     * Counts the lines, from 1.
-     */
-    public int number() {
-        return number;
-    }
-
-    /** Sets {@link #number()}. */
-    public FolioLine number(int number) {
-        this.number = number;
         return this;
     }
 
@@ -246,7 +246,7 @@ public final class FolioLine {
 
     /**
      * Why staff has posted a discount, a waiver, a write-off or a reversal. Only for staff, and not in the list of a
-     * property's lines.
+     * hotel's lines.
      */
     public String reason() {
         return reason;
@@ -290,18 +290,18 @@ public final class FolioLine {
      * shrunk: the number of its first line. A share follows in the same way, and its positive line always has this
      * number.
      */
-    public Integer replaces() {
-        return replaces;
+    public Integer replacesLineNumber() {
+        return replacesLineNumber;
     }
 
-    /** Sets {@link #replaces()}. */
-    public FolioLine replaces(int replaces) {
-        this.replaces = replaces;
+    /** Sets {@link #replacesLineNumber()}. */
+    public FolioLine replacesLineNumber(int replacesLineNumber) {
+        this.replacesLineNumber = replacesLineNumber;
         return this;
     }
 
     /**
-     * The reservation. Only in the list of a property's lines.
+     * The reservation. Only in the list of a hotel's lines, and from {@code getFolioLine}.
      */
     public String reservationId() {
         return reservationId;
@@ -316,26 +316,26 @@ public final class FolioLine {
     /**
      * The number of the line that this one reverses.
      */
-    public Integer reverses() {
-        return reverses;
+    public Integer reversesLineNumber() {
+        return reversesLineNumber;
     }
 
-    /** Sets {@link #reverses()}. */
-    public FolioLine reverses(int reverses) {
-        this.reverses = reverses;
+    /** Sets {@link #reversesLineNumber()}. */
+    public FolioLine reversesLineNumber(int reversesLineNumber) {
+        this.reversesLineNumber = reversesLineNumber;
         return this;
     }
 
     /**
      * Of the reversal and the two parts by which a charge was split: the number of the charge's first line.
      */
-    public Integer splitFrom() {
-        return splitFrom;
+    public Integer splitFromLineNumber() {
+        return splitFromLineNumber;
     }
 
-    /** Sets {@link #splitFrom()}. */
-    public FolioLine splitFrom(int splitFrom) {
-        this.splitFrom = splitFrom;
+    /** Sets {@link #splitFromLineNumber()}. */
+    public FolioLine splitFromLineNumber(int splitFromLineNumber) {
+        this.splitFromLineNumber = splitFromLineNumber;
         return this;
     }
 

@@ -8,20 +8,20 @@ import java.util.List;
  * Charges to move to another payer.
  */
 public final class FolioLinesMove {
-    @JsonProperty("lines") private List<Long> lines;
+    @JsonProperty("line_numbers") private List<Integer> lineNumbers;
 
     @JsonProperty("payer") private Payer payer;
 
     /**
-     * Their numbers. A charge that has moved before can be named by any number that it has had.
+     * A charge that has moved before can be named by any number that it has had.
      */
-    public List<Long> lines() {
-        return lines;
+    public List<Integer> lineNumbers() {
+        return lineNumbers;
     }
 
-    /** Sets {@link #lines()}. */
-    public FolioLinesMove lines(List<Long> lines) {
-        this.lines = lines;
+    /** Sets {@link #lineNumbers()}. */
+    public FolioLinesMove lineNumbers(List<Integer> lineNumbers) {
+        this.lineNumbers = lineNumbers;
         return this;
     }
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class FolioReduction {
     @JsonProperty("amount") private long amount;
 
-    @JsonProperty("number") private int number;
+    @JsonProperty("line_number") private int lineNumber;
 
     /**
      * In minor units, with its taxes and with the sign of the discount.
@@ -27,13 +27,13 @@ public final class FolioReduction {
     /**
      * The number of the charge's line.
      */
-    public int number() {
-        return number;
+    public int lineNumber() {
+        return lineNumber;
     }
 
-    /** Sets {@link #number()}. */
-    public FolioReduction number(int number) {
-        this.number = number;
+    /** Sets {@link #lineNumber()}. */
+    public FolioReduction lineNumber(int lineNumber) {
+        this.lineNumber = lineNumber;
         return this;
     }
 }

@@ -8,19 +8,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * without a stay.
  */
 public final class FolioRouting {
-    @JsonProperty("other_charges") private Payer otherCharges;
+    @JsonProperty("other_charges") private RoutingPayer otherCharges;
 
-    @JsonProperty("room_charges") private Payer roomCharges;
+    @JsonProperty("room_charges") private RoutingPayer roomCharges;
 
     /**
      * Extras, incidentals, and taxes that are paid at the hotel.
      */
-    public Payer otherCharges() {
+    public RoutingPayer otherCharges() {
         return otherCharges;
     }
 
     /** Sets {@link #otherCharges()}. */
-    public FolioRouting otherCharges(Payer otherCharges) {
+    public FolioRouting otherCharges(RoutingPayer otherCharges) {
         this.otherCharges = otherCharges;
         return this;
     }
@@ -28,12 +28,12 @@ public final class FolioRouting {
     /**
      * Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
      */
-    public Payer roomCharges() {
+    public RoutingPayer roomCharges() {
         return roomCharges;
     }
 
     /** Sets {@link #roomCharges()}. */
-    public FolioRouting roomCharges(Payer roomCharges) {
+    public FolioRouting roomCharges(RoutingPayer roomCharges) {
         this.roomCharges = roomCharges;
         return this;
     }

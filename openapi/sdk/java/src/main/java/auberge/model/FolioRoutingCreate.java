@@ -4,14 +4,14 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The payers of new charges. A {@code guest}, without {@code stay_id}, is the guest of each charge's stay.
+ * The payers of new charges.
  */
 public final class FolioRoutingCreate {
     @JsonProperty("move_lines") private Boolean moveLines;
 
-    @JsonProperty("other_charges") private Payer otherCharges;
+    @JsonProperty("other_charges") private RoutingPayer otherCharges;
 
-    @JsonProperty("room_charges") private Payer roomCharges;
+    @JsonProperty("room_charges") private RoutingPayer roomCharges;
 
     /**
      * Whether the charges that are on no valid invoice move to these payers too.
@@ -29,12 +29,12 @@ public final class FolioRoutingCreate {
     /**
      * Chosen extras, incidentals, and taxes that are paid at the hotel.
      */
-    public Payer otherCharges() {
+    public RoutingPayer otherCharges() {
         return otherCharges;
     }
 
     /** Sets {@link #otherCharges()}. */
-    public FolioRoutingCreate otherCharges(Payer otherCharges) {
+    public FolioRoutingCreate otherCharges(RoutingPayer otherCharges) {
         this.otherCharges = otherCharges;
         return this;
     }
@@ -43,12 +43,12 @@ public final class FolioRoutingCreate {
      * Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
      * that they concern.
      */
-    public Payer roomCharges() {
+    public RoutingPayer roomCharges() {
         return roomCharges;
     }
 
     /** Sets {@link #roomCharges()}. */
-    public FolioRoutingCreate roomCharges(Payer roomCharges) {
+    public FolioRoutingCreate roomCharges(RoutingPayer roomCharges) {
         this.roomCharges = roomCharges;
         return this;
     }

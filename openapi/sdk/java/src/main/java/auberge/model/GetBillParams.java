@@ -10,7 +10,7 @@ public final class GetBillParams {
     @JsonProperty("payer") private String payer;
 
     /**
-     * {@code booker}, which is the default. For staff also {@code guest-} with the id of a stay, or the id of a company
+     * {@code booker}, which is the default. For staff also the id of a stay, for its guest, or the id of a company
      */
     public String payer() {
         return payer;

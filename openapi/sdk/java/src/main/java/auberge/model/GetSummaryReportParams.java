@@ -12,8 +12,6 @@ public final class GetSummaryReportParams {
 
     @JsonProperty("to") private LocalDate to;
 
-    @JsonProperty("table") private ReportTable table;
-
     /**
      * The first night
      */
@@ -37,19 +35,6 @@ public final class GetSummaryReportParams {
     /** Sets {@link #to()}. */
     public GetSummaryReportParams to(LocalDate to) {
         this.to = to;
-        return this;
-    }
-
-    /**
-     * The table of the CSV file. The default is {@code overview}
-     */
-    public ReportTable table() {
-        return table;
-    }
-
-    /** Sets {@link #table()}. */
-    public GetSummaryReportParams table(ReportTable table) {
-        this.table = table;
         return this;
     }
 }

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The guest of a reservation.
+ * The guest of a new reservation.
  */
 public final class Guest {
     @JsonProperty("email") private String email;

@@ -2,23 +2,53 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.time.LocalDate;
 
 /**
  * A guest in a list.
  */
 public final class GuestItem {
+    @JsonProperty("address") private String address;
+
     @JsonProperty("born_on") private LocalDate bornOn;
+
+    @JsonProperty("city") private String city;
+
+    @JsonProperty("country") private String country;
+
+    @JsonProperty("deleted") private Boolean deleted;
 
     @JsonProperty("email") private String email;
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("language") private String language;
+
+    @JsonProperty("merged_into_id") private String mergedIntoId;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("phone") private String phone;
 
+    @JsonProperty("postcode") private String postcode;
+
     @JsonProperty("reservation_id") private String reservationId;
+
+    @JsonProperty("updated_at") private Instant updatedAt;
+
+    /**
+     * Street and number.
+     */
+    public String address() {
+        return address;
+    }
+
+    /** Sets {@link #address()}. */
+    public GuestItem address(String address) {
+        this.address = address;
+        return this;
+    }
 
     /**
      * With {@code in_register}: the date of birth, if the register has it.
@@ -30,6 +60,46 @@ public final class GuestItem {
     /** Sets {@link #bornOn()}. */
     public GuestItem bornOn(LocalDate bornOn) {
         this.bornOn = bornOn;
+        return this;
+    }
+
+    /**
+     * The city, town or village.
+     */
+    public String city() {
+        return city;
+    }
+
+    /** Sets {@link #city()}. */
+    public GuestItem city(String city) {
+        this.city = city;
+        return this;
+    }
+
+    /**
+     * The country of residence (ISO 3166-1 alpha-2).
+     */
+    public String country() {
+        return country;
+    }
+
+    /** Sets {@link #country()}. */
+    public GuestItem country(String country) {
+        this.country = country;
+        return this;
+    }
+
+    /**
+     * With {@code updated_since}: true if the record was erased, merged, or removed with its last reservation. Delete your
+     * copy.
+     */
+    public Boolean deleted() {
+        return deleted;
+    }
+
+    /** Sets {@link #deleted()}. */
+    public GuestItem deleted(boolean deleted) {
+        this.deleted = deleted;
         return this;
     }
 
@@ -60,7 +130,33 @@ public final class GuestItem {
     }
 
     /**
-     * The full name.
+     * The guest's language (such as {@code de} or {@code pt-PT}).
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public GuestItem language(String language) {
+        this.language = language;
+        return this;
+    }
+
+    /**
+     * With {@code deleted}: the record that it was merged into.
+     */
+    public String mergedIntoId() {
+        return mergedIntoId;
+    }
+
+    /** Sets {@link #mergedIntoId()}. */
+    public GuestItem mergedIntoId(String mergedIntoId) {
+        this.mergedIntoId = mergedIntoId;
+        return this;
+    }
+
+    /**
+     * The full name. Absent only if the record is {@code deleted}.
      */
     public String name() {
         return name;
@@ -86,6 +182,19 @@ public final class GuestItem {
     }
 
     /**
+     * The postcode.
+     */
+    public String postcode() {
+        return postcode;
+    }
+
+    /** Sets {@link #postcode()}. */
+    public GuestItem postcode(String postcode) {
+        this.postcode = postcode;
+        return this;
+    }
+
+    /**
      * With {@code in_register}: the reservation of the person's latest stay.
      */
     public String reservationId() {
@@ -95,6 +204,19 @@ public final class GuestItem {
     /** Sets {@link #reservationId()}. */
     public GuestItem reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * When the record was last changed, or deleted. Absent with {@code in_register}.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public GuestItem updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 }

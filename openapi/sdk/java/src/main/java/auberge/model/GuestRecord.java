@@ -2,9 +2,10 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 
 /**
- * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+ * A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
  */
 public final class GuestRecord {
     @JsonProperty("address") private String address;
@@ -24,6 +25,8 @@ public final class GuestRecord {
     @JsonProperty("phone") private String phone;
 
     @JsonProperty("postcode") private String postcode;
+
+    @JsonProperty("updated_at") private Instant updatedAt;
 
     /**
      * Street and number.
@@ -139,6 +142,19 @@ public final class GuestRecord {
     /** Sets {@link #postcode()}. */
     public GuestRecord postcode(String postcode) {
         this.postcode = postcode;
+        return this;
+    }
+
+    /**
+     * When it was last changed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public GuestRecord updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 }

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+ * A guest of a hotel. Reservations refer to it, and keep the contact details with which they were made.
  */
 public final class GuestRecordCreate {
     @JsonProperty("address") private String address;

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 
 /**
- * Changes to the guest's details. Absent fields are unchanged.
+ * Changes to the guest's details. Absent members are unchanged.
  */
 public final class GuestUpdate {
-    @JsonProperty("country") private String country;
+    @JsonProperty("country") private Optional<String> country;
 
     @JsonProperty("email") private String email;
 
@@ -19,10 +19,10 @@ public final class GuestUpdate {
     @JsonProperty("phone") private Optional<String> phone;
 
     /**
-     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     * The country of residence (ISO 3166-1 alpha-2), for statistics; null removes it.
      */
     public GuestUpdate country(String country) {
-        this.country = country;
+        this.country = Optional.ofNullable(country);
         return this;
     }
 

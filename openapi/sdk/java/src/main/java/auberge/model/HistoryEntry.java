@@ -54,7 +54,7 @@ public final class HistoryEntry {
     }
 
     /**
-     * The name that the property keeps for that user.
+     * The name that the hotel keeps for that user.
      */
     public String byName() {
         return byName;

@@ -2,12 +2,19 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.List;
 
 /**
- * A hotel with its room types and rate plans.
+ * A hotel.
  */
 public final class Hotel {
+    @JsonProperty("absorbs_tax_changes") private boolean absorbsTaxChanges;
+
+    @JsonProperty("accounting") private Accounting accounting;
+
+    @JsonProperty("acknowledged_uncertified") private List<FiscalFeature> acknowledgedUncertified;
+
     @JsonProperty("active") private boolean active;
 
     @JsonProperty("address") private String address;
@@ -16,13 +23,21 @@ public final class Hotel {
 
     @JsonProperty("approximate_position") private boolean approximatePosition;
 
+    @JsonProperty("articles") private List<Article> articles;
+
+    @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
+
+    @JsonProperty("card_incidentals_max_amount") private Long cardIncidentalsMaxAmount;
+
+    @JsonProperty("cash_payments") private CashPayments cashPayments;
+
+    @JsonProperty("cash_step_amount") private Long cashStepAmount;
+
     @JsonProperty("check_in_time") private String checkInTime;
 
     @JsonProperty("check_out_time") private String checkOutTime;
 
     @JsonProperty("city") private String city;
-
-    @JsonProperty("city_id") private String cityId;
 
     @JsonProperty("colour") private String colour;
 
@@ -30,25 +45,35 @@ public final class Hotel {
 
     @JsonProperty("currency") private String currency;
 
-    @JsonProperty("demo") private boolean demo;
+    @JsonProperty("day_end_time") private String dayEndTime;
 
     @JsonProperty("description") private String description;
 
-    @JsonProperty("distance_km") private double distanceKm;
+    @JsonProperty("email") private String email;
+
+    @JsonProperty("emergency_list_time") private String emergencyListTime;
 
     @JsonProperty("extras") private List<Extra> extras;
 
+    @JsonProperty("guest_register") private RegisterSettings guestRegister;
+
     @JsonProperty("id") private String id;
+
+    @JsonProperty("invoicing") private Invoicing invoicing;
 
     @JsonProperty("language") private String language;
 
     @JsonProperty("latitude") private double latitude;
 
-    @JsonProperty("logo") private String logo;
-
     @JsonProperty("longitude") private double longitude;
 
+    @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
+
     @JsonProperty("name") private String name;
+
+    @JsonProperty("payment_methods") private List<NamedMethod> paymentMethods;
+
+    @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
 
     @JsonProperty("phone") private String phone;
 
@@ -56,13 +81,21 @@ public final class Hotel {
 
     @JsonProperty("postcode") private String postcode;
 
-    @JsonProperty("rating") private Double rating;
+    @JsonProperty("promotions") private List<Promotion> promotions;
+
+    @JsonProperty("rating") private double rating;
+
+    @JsonProperty("reference") private String reference;
 
     @JsonProperty("region") private String region;
 
-    @JsonProperty("room_types") private List<RoomType> roomTypes;
+    @JsonProperty("room_types") private List<HotelRoomType> roomTypes;
+
+    @JsonProperty("seasons") private List<Season> seasons;
 
     @JsonProperty("stars") private int stars;
+
+    @JsonProperty("tax_change") private TaxChangePreview taxChange;
 
     @JsonProperty("taxes") private List<TaxRule> taxes;
 
@@ -70,9 +103,59 @@ public final class Hotel {
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
 
+    @JsonProperty("transfer_days") private Integer transferDays;
+
     @JsonProperty("translations") private List<Translation> translations;
 
+    @JsonProperty("updated_at") private Instant updatedAt;
+
     @JsonProperty("vat_id") private String vatId;
+
+    @JsonProperty("vat_on_fees") private boolean vatOnFees;
+
+    @JsonProperty("warnings") private List<HotelWarning> warnings;
+
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+     * instead.
+     */
+    public boolean absorbsTaxChanges() {
+        return absorbsTaxChanges;
+    }
+
+    /** Sets {@link #absorbsTaxChanges()}. */
+    public Hotel absorbsTaxChanges(boolean absorbsTaxChanges) {
+        this.absorbsTaxChanges = absorbsTaxChanges;
+        return this;
+    }
+
+    /**
+     * The numbers of the journal's accounts, and the details for DATEV.
+     */
+    public Accounting accounting() {
+        return accounting;
+    }
+
+    /** Sets {@link #accounting()}. */
+    public Hotel accounting(Accounting accounting) {
+        this.accounting = accounting;
+        return this;
+    }
+
+    /**
+     * The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+     * such a country, {@code cash_payments} and {@code invoicing} are off without an entry, and turning them on is refused. With
+     * one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
+     */
+    public List<FiscalFeature> acknowledgedUncertified() {
+        return acknowledgedUncertified;
+    }
+
+    /** Sets {@link #acknowledgedUncertified()}. */
+    public Hotel acknowledgedUncertified(List<FiscalFeature> acknowledgedUncertified) {
+        this.acknowledgedUncertified = acknowledgedUncertified;
+        return this;
+    }
 
     /**
      * Whether the hotel can be booked.
@@ -88,7 +171,7 @@ public final class Hotel {
     }
 
     /**
-     * The street and number.
+     * Street and number, as far as known.
      */
     public String address() {
         return address;
@@ -101,7 +184,7 @@ public final class Hotel {
     }
 
     /**
-     * The amenities, such as {@code wifi}, in alphabetical order.
+     * Identifiers such as {@code wifi} and {@code pool}, sorted.
      */
     public List<String> amenities() {
         return amenities;
@@ -114,8 +197,8 @@ public final class Hotel {
     }
 
     /**
-     * Whether the coordinates and the distance are only those of a town nearby. If so, show neither a pin nor a
-     * distance.
+     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+     * with other coordinates does not keep it.
      */
     public boolean approximatePosition() {
         return approximatePosition;
@@ -128,7 +211,75 @@ public final class Hotel {
     }
 
     /**
-     * When check-in begins, in local time.
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
+     */
+    public List<Article> articles() {
+        return articles;
+    }
+
+    /** Sets {@link #articles()}. */
+    public Hotel articles(List<Article> articles) {
+        this.articles = articles;
+        return this;
+    }
+
+    /**
+     * The cancellation policies that rate plans can choose by name.
+     */
+    public List<NamedCancellationRule> cancellationPolicies() {
+        return cancellationPolicies;
+    }
+
+    /** Sets {@link #cancellationPolicies()}. */
+    public Hotel cancellationPolicies(List<NamedCancellationRule> cancellationPolicies) {
+        this.cancellationPolicies = cancellationPolicies;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+     * nights.
+     */
+    public Long cardIncidentalsMaxAmount() {
+        return cardIncidentalsMaxAmount;
+    }
+
+    /** Sets {@link #cardIncidentalsMaxAmount()}. */
+    public Hotel cardIncidentalsMaxAmount(long cardIncidentalsMaxAmount) {
+        this.cardIncidentalsMaxAmount = cardIncidentalsMaxAmount;
+        return this;
+    }
+
+    /**
+     * Whether staff can record payments in cash. It starts off in some countries: see {@code acknowledged_uncertified}.
+     */
+    public CashPayments cashPayments() {
+        return cashPayments;
+    }
+
+    /** Sets {@link #cashPayments()}. */
+    public Hotel cashPayments(CashPayments cashPayments) {
+        this.cashPayments = cashPayments;
+        return this;
+    }
+
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+     * is not rounded.
+     */
+    public Long cashStepAmount() {
+        return cashStepAmount;
+    }
+
+    /** Sets {@link #cashStepAmount()}. */
+    public Hotel cashStepAmount(long cashStepAmount) {
+        this.cashStepAmount = cashStepAmount;
+        return this;
+    }
+
+    /**
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+     * recorded from it on.
      */
     public String checkInTime() {
         return checkInTime;
@@ -154,7 +305,7 @@ public final class Hotel {
     }
 
     /**
-     * The name of the city.
+     * The name of the city, town or village. Any place is accepted.
      */
     public String city() {
         return city;
@@ -163,19 +314,6 @@ public final class Hotel {
     /** Sets {@link #city()}. */
     public Hotel city(String city) {
         this.city = city;
-        return this;
-    }
-
-    /**
-     * The id of the city.
-     */
-    public String cityId() {
-        return cityId;
-    }
-
-    /** Sets {@link #cityId()}. */
-    public Hotel cityId(String cityId) {
-        this.cityId = cityId;
         return this;
     }
 
@@ -193,7 +331,7 @@ public final class Hotel {
     }
 
     /**
-     * The country code (ISO 3166-1 alpha-2).
+     * ISO 3166-1 alpha-2.
      */
     public String country() {
         return country;
@@ -206,7 +344,7 @@ public final class Hotel {
     }
 
     /**
-     * The currency code (ISO 4217) of all prices of this hotel.
+     * The currency of all its prices (ISO 4217).
      */
     public String currency() {
         return currency;
@@ -219,20 +357,21 @@ public final class Hotel {
     }
 
     /**
-     * Whether this is a fictional hotel for demonstrations.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+     * the day's actions.
      */
-    public boolean demo() {
-        return demo;
+    public String dayEndTime() {
+        return dayEndTime;
     }
 
-    /** Sets {@link #demo()}. */
-    public Hotel demo(boolean demo) {
-        this.demo = demo;
+    /** Sets {@link #dayEndTime()}. */
+    public Hotel dayEndTime(String dayEndTime) {
+        this.dayEndTime = dayEndTime;
         return this;
     }
 
     /**
-     * The description, as plain text.
+     * Plain text.
      */
     public String description() {
         return description;
@@ -245,15 +384,29 @@ public final class Hotel {
     }
 
     /**
-     * The distance from the centre of the city, in kilometres.
+     * The address for mails to the hotel.
      */
-    public double distanceKm() {
-        return distanceKm;
+    public String email() {
+        return email;
     }
 
-    /** Sets {@link #distanceKm()}. */
-    public Hotel distanceKm(double distanceKm) {
-        this.distanceKm = distanceKm;
+    /** Sets {@link #email()}. */
+    public Hotel email(String email) {
+        this.email = email;
+        return this;
+    }
+
+    /**
+     * The local time at which the emergency list is mailed to {@code email} each day. Absent: it is not mailed. Setting
+     * it, or changing {@code email} while it is set, needs {@code reservations:read}. Only its staff is shown it.
+     */
+    public String emergencyListTime() {
+        return emergencyListTime;
+    }
+
+    /** Sets {@link #emergencyListTime()}. */
+    public Hotel emergencyListTime(String emergencyListTime) {
+        this.emergencyListTime = emergencyListTime;
         return this;
     }
 
@@ -271,7 +424,20 @@ public final class Hotel {
     }
 
     /**
-     * The id.
+     * The settings of the guest register.
+     */
+    public RegisterSettings guestRegister() {
+        return guestRegister;
+    }
+
+    /** Sets {@link #guestRegister()}. */
+    public Hotel guestRegister(RegisterSettings guestRegister) {
+        this.guestRegister = guestRegister;
+        return this;
+    }
+
+    /**
+     * Its id, which follows from the reference.
      */
     public String id() {
         return id;
@@ -284,7 +450,21 @@ public final class Hotel {
     }
 
     /**
-     * The language of its own texts (such as {@code de} or {@code pt-PT}).
+     * The settings for invoices. Issued invoices do not change with them.
+     */
+    public Invoicing invoicing() {
+        return invoicing;
+    }
+
+    /** Sets {@link #invoicing()}. */
+    public Hotel invoicing(Invoicing invoicing) {
+        this.invoicing = invoicing;
+        return this;
+    }
+
+    /**
+     * The language of its own texts and of emails to it (such as {@code de} or {@code pt-PT}). Bookings by staff have it by
+     * default.
      */
     public String language() {
         return language;
@@ -297,7 +477,7 @@ public final class Hotel {
     }
 
     /**
-     * The latitude, in degrees north.
+     * Degrees north.
      */
     public double latitude() {
         return latitude;
@@ -310,20 +490,7 @@ public final class Hotel {
     }
 
     /**
-     * The path of its logo on this server.
-     */
-    public String logo() {
-        return logo;
-    }
-
-    /** Sets {@link #logo()}. */
-    public Hotel logo(String logo) {
-        this.logo = logo;
-        return this;
-    }
-
-    /**
-     * The longitude, in degrees east.
+     * Degrees east.
      */
     public double longitude() {
         return longitude;
@@ -336,7 +503,20 @@ public final class Hotel {
     }
 
     /**
-     * The name.
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     */
+    public List<MailTexts> mailTexts() {
+        return mailTexts;
+    }
+
+    /** Sets {@link #mailTexts()}. */
+    public Hotel mailTexts(List<MailTexts> mailTexts) {
+        this.mailTexts = mailTexts;
+        return this;
+    }
+
+    /**
+     * The name that guests see.
      */
     public String name() {
         return name;
@@ -349,7 +529,34 @@ public final class Hotel {
     }
 
     /**
-     * The phone number for guests.
+     * The payment methods that it takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}. Omitted if there are
+     * none.
+     */
+    public List<NamedMethod> paymentMethods() {
+        return paymentMethods;
+    }
+
+    /** Sets {@link #paymentMethods()}. */
+    public Hotel paymentMethods(List<NamedMethod> paymentMethods) {
+        this.paymentMethods = paymentMethods;
+        return this;
+    }
+
+    /**
+     * The payment terms that rate plans can choose by name.
+     */
+    public List<NamedPaymentRule> paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public Hotel paymentTerms(List<NamedPaymentRule> paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The phone number for guests, with country code.
      */
     public String phone() {
         return phone;
@@ -362,8 +569,7 @@ public final class Hotel {
     }
 
     /**
-     * The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
-     * one.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     public List<String> photos() {
         return photos;
@@ -376,7 +582,7 @@ public final class Hotel {
     }
 
     /**
-     * The postcode.
+     * The postcode. An import with another city does not keep it.
      */
     public String postcode() {
         return postcode;
@@ -389,9 +595,22 @@ public final class Hotel {
     }
 
     /**
-     * The guests' rating, from 0.1 to 10. Omitted if there is none.
+     * The promotion codes. Omitted if there are none, and without the scope {@code promotions:read}.
      */
-    public Double rating() {
+    public List<Promotion> promotions() {
+        return promotions;
+    }
+
+    /** Sets {@link #promotions()}. */
+    public Hotel promotions(List<Promotion> promotions) {
+        this.promotions = promotions;
+        return this;
+    }
+
+    /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    public double rating() {
         return rating;
     }
 
@@ -402,7 +621,20 @@ public final class Hotel {
     }
 
     /**
-     * The region or island that the hotel names.
+     * Your own reference of the hotel.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public Hotel reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The region or island, by which guests can search. An import with another city does not keep it.
      */
     public String region() {
         return region;
@@ -415,20 +647,33 @@ public final class Hotel {
     }
 
     /**
-     * The room types that can be booked.
+     * The room types.
      */
-    public List<RoomType> roomTypes() {
+    public List<HotelRoomType> roomTypes() {
         return roomTypes;
     }
 
     /** Sets {@link #roomTypes()}. */
-    public Hotel roomTypes(List<RoomType> roomTypes) {
+    public Hotel roomTypes(List<HotelRoomType> roomTypes) {
         this.roomTypes = roomTypes;
         return this;
     }
 
     /**
-     * The number of stars, from 0 (unrated) to 5.
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    public List<Season> seasons() {
+        return seasons;
+    }
+
+    /** Sets {@link #seasons()}. */
+    public Hotel seasons(List<Season> seasons) {
+        this.seasons = seasons;
+        return this;
+    }
+
+    /**
+     * 0 (none) to 5.
      */
     public int stars() {
         return stars;
@@ -441,7 +686,21 @@ public final class Hotel {
     }
 
     /**
-     * The mandatory taxes and fees on nights.
+     * Only in the response to a change with {@code dry_run}.
+     */
+    public TaxChangePreview taxChange() {
+        return taxChange;
+    }
+
+    /** Sets {@link #taxChange()}. */
+    public Hotel taxChange(TaxChangePreview taxChange) {
+        this.taxChange = taxChange;
+        return this;
+    }
+
+    /**
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+     * tax of an extra is added if the list lacks it.
      */
     public List<TaxRule> taxes() {
         return taxes;
@@ -454,7 +713,7 @@ public final class Hotel {
     }
 
     /**
-     * The time zone (IANA name) of all dates and deadlines of this hotel.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     public String timeZone() {
         return timeZone;
@@ -467,7 +726,7 @@ public final class Hotel {
     }
 
     /**
-     * The taxes with an amount for each person and night.
+     * Taxes with an amount for each person and night.
      */
     public List<TouristTax> touristTaxes() {
         return touristTaxes;
@@ -480,7 +739,21 @@ public final class Hotel {
     }
 
     /**
-     * Its texts in other languages.
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+     * in {@code invoicing}. Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    public Integer transferDays() {
+        return transferDays;
+    }
+
+    /** Sets {@link #transferDays()}. */
+    public Hotel transferDays(int transferDays) {
+        this.transferDays = transferDays;
+        return this;
+    }
+
+    /**
+     * Its texts in other languages, with at most 100,000 characters together.
      */
     public List<Translation> translations() {
         return translations;
@@ -493,7 +766,20 @@ public final class Hotel {
     }
 
     /**
-     * The VAT id, or another tax number.
+     * When it was last changed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Hotel updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
+        return this;
+    }
+
+    /**
+     * The VAT id, or another tax number, for invoices and receipts.
      */
     public String vatId() {
         return vatId;
@@ -502,6 +788,33 @@ public final class Hotel {
     /** Sets {@link #vatId()}. */
     public Hotel vatId(String vatId) {
         this.vatId = vatId;
+        return this;
+    }
+
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+     * they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
+     */
+    public boolean vatOnFees() {
+        return vatOnFees;
+    }
+
+    /** Sets {@link #vatOnFees()}. */
+    public Hotel vatOnFees(boolean vatOnFees) {
+        this.vatOnFees = vatOnFees;
+        return this;
+    }
+
+    /**
+     * Values of the location that do not fit the coordinates. Omitted if there are none.
+     */
+    public List<HotelWarning> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public Hotel warnings(List<HotelWarning> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }

@@ -14,6 +14,8 @@ public final class HotelItem {
 
     @JsonProperty("approximate_position") private boolean approximatePosition;
 
+    @JsonProperty("cheapest_offer") private CheapestOffer cheapestOffer;
+
     @JsonProperty("city") private String city;
 
     @JsonProperty("city_id") private String cityId;
@@ -24,7 +26,7 @@ public final class HotelItem {
 
     @JsonProperty("distance_km") private double distanceKm;
 
-    @JsonProperty("from") private Money from;
+    @JsonProperty("from_price") private Money fromPrice;
 
     @JsonProperty("id") private String id;
 
@@ -33,8 +35,6 @@ public final class HotelItem {
     @JsonProperty("longitude") private double longitude;
 
     @JsonProperty("name") private String name;
-
-    @JsonProperty("offer") private CheapestOffer offer;
 
     @JsonProperty("photos") private List<String> photos;
 
@@ -83,6 +83,19 @@ public final class HotelItem {
     /** Sets {@link #approximatePosition()}. */
     public HotelItem approximatePosition(boolean approximatePosition) {
         this.approximatePosition = approximatePosition;
+        return this;
+    }
+
+    /**
+     * The cheapest offer. Omitted if the request has no dates.
+     */
+    public CheapestOffer cheapestOffer() {
+        return cheapestOffer;
+    }
+
+    /** Sets {@link #cheapestOffer()}. */
+    public HotelItem cheapestOffer(CheapestOffer cheapestOffer) {
+        this.cheapestOffer = cheapestOffer;
         return this;
     }
 
@@ -155,13 +168,13 @@ public final class HotelItem {
     /**
      * The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
      */
-    public Money from() {
-        return from;
+    public Money fromPrice() {
+        return fromPrice;
     }
 
-    /** Sets {@link #from()}. */
-    public HotelItem from(Money from) {
-        this.from = from;
+    /** Sets {@link #fromPrice()}. */
+    public HotelItem fromPrice(Money fromPrice) {
+        this.fromPrice = fromPrice;
         return this;
     }
 
@@ -214,19 +227,6 @@ public final class HotelItem {
     /** Sets {@link #name()}. */
     public HotelItem name(String name) {
         this.name = name;
-        return this;
-    }
-
-    /**
-     * The cheapest offer. Omitted if the request has no dates.
-     */
-    public CheapestOffer offer() {
-        return offer;
-    }
-
-    /** Sets {@link #offer()}. */
-    public HotelItem offer(CheapestOffer offer) {
-        this.offer = offer;
         return this;
     }
 

@@ -11,8 +11,6 @@ import java.util.List;
 public final class HotelList {
     @JsonProperty("as_of") private Instant asOf;
 
-    @JsonProperty("city") private City city;
-
     @JsonProperty("count") private Integer count;
 
     @JsonProperty("incomplete") private Boolean incomplete;
@@ -23,7 +21,9 @@ public final class HotelList {
 
     @JsonProperty("next_cursor") private String nextCursor;
 
-    @JsonProperty("region") private Destination region;
+    @JsonProperty("searched_city") private City searchedCity;
+
+    @JsonProperty("searched_region") private Destination searchedRegion;
 
     /**
      * The time of the newest change of availability, prices or hotels that this list includes.
@@ -35,19 +35,6 @@ public final class HotelList {
     /** Sets {@link #asOf()}. */
     public HotelList asOf(Instant asOf) {
         this.asOf = asOf;
-        return this;
-    }
-
-    /**
-     * The city that was searched. Omitted for a region and for {@code near}.
-     */
-    public City city() {
-        return city;
-    }
-
-    /** Sets {@link #city()}. */
-    public HotelList city(City city) {
-        this.city = city;
         return this;
     }
 
@@ -119,15 +106,28 @@ public final class HotelList {
     }
 
     /**
-     * The region that was searched, if {@code city} named one.
+     * The city that was searched. Omitted for a region and for {@code near}.
      */
-    public Destination region() {
-        return region;
+    public City searchedCity() {
+        return searchedCity;
     }
 
-    /** Sets {@link #region()}. */
-    public HotelList region(Destination region) {
-        this.region = region;
+    /** Sets {@link #searchedCity()}. */
+    public HotelList searchedCity(City searchedCity) {
+        this.searchedCity = searchedCity;
+        return this;
+    }
+
+    /**
+     * The region that was searched, if {@code city} named one.
+     */
+    public Destination searchedRegion() {
+        return searchedRegion;
+    }
+
+    /** Sets {@link #searchedRegion()}. */
+    public HotelList searchedRegion(Destination searchedRegion) {
+        this.searchedRegion = searchedRegion;
         return this;
     }
 }

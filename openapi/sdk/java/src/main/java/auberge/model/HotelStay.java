@@ -111,7 +111,7 @@ public final class HotelStay {
     }
 
     /**
-     * Unique within the reservation.
+     * {@code sty_…}
      */
     public String id() {
         return id;

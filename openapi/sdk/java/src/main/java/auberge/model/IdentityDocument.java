@@ -57,7 +57,7 @@ public final class IdentityDocument {
     }
 
     /**
-     * Its number. Without {@code desk:write} or {@code exports:read} at the property, or without a recent sign-in, it is read as
+     * Its number. Without {@code desk:write} or {@code exports:read} at the hotel, or without a recent sign-in, it is read as
      * {@code ***} and at most its last three characters. Sending that back keeps the stored number.
      */
     public String number() {

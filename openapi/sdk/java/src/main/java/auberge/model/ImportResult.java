@@ -18,10 +18,10 @@ public final class ImportResult {
 
     @JsonProperty("status") private ImportStatus status;
 
-    @JsonProperty("warnings") private List<PropertyWarning> warnings;
+    @JsonProperty("warnings") private List<HotelWarning> warnings;
 
     /**
-     * The property's id, if the item could be read.
+     * The hotel's id, if the item could be read.
      */
     public String hotelId() {
         return hotelId;
@@ -60,7 +60,7 @@ public final class ImportResult {
     }
 
     /**
-     * The property's reference, if the item could be read.
+     * The hotel's reference, if the item could be read.
      */
     public String reference() {
         return reference;
@@ -89,12 +89,12 @@ public final class ImportResult {
      * Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
      * none.
      */
-    public List<PropertyWarning> warnings() {
+    public List<HotelWarning> warnings() {
         return warnings;
     }
 
     /** Sets {@link #warnings()}. */
-    public ImportResult warnings(List<PropertyWarning> warnings) {
+    public ImportResult warnings(List<HotelWarning> warnings) {
         this.warnings = warnings;
         return this;
     }

@@ -19,7 +19,7 @@ public final class ImportResults {
     @JsonProperty("updated") private int updated;
 
     /**
-     * How many properties were created.
+     * How many hotels were created.
      */
     public int created() {
         return created;
@@ -58,7 +58,7 @@ public final class ImportResults {
     }
 
     /**
-     * How many properties were already as described.
+     * How many hotels were already as described.
      */
     public int unchanged() {
         return unchanged;
@@ -71,7 +71,7 @@ public final class ImportResults {
     }
 
     /**
-     * How many properties were updated.
+     * How many hotels were updated.
      */
     public int updated() {
         return updated;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * An invitation to the staff of a property.
+ * An invitation to the staff of a hotel.
  */
 public final class Invitation {
     @JsonProperty("email") private String email;

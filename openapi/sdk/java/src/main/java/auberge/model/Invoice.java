@@ -22,7 +22,7 @@ public final class Invoice {
 
     @JsonProperty("due_on") private LocalDate dueOn;
 
-    @JsonProperty("folio_lines") private List<Long> folioLines;
+    @JsonProperty("folio_line_numbers") private List<Long> folioLineNumbers;
 
     @JsonProperty("has_xml") private boolean hasXml;
 
@@ -55,6 +55,8 @@ public final class Invoice {
     @JsonProperty("rounding") private Balance rounding;
 
     @JsonProperty("simplified") private boolean simplified;
+
+    @JsonProperty("test") private boolean test;
 
     @JsonProperty("total") private Money total;
 
@@ -145,18 +147,18 @@ public final class Invoice {
     /**
      * The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
      */
-    public List<Long> folioLines() {
-        return folioLines;
+    public List<Long> folioLineNumbers() {
+        return folioLineNumbers;
     }
 
-    /** Sets {@link #folioLines()}. */
-    public Invoice folioLines(List<Long> folioLines) {
-        this.folioLines = folioLines;
+    /** Sets {@link #folioLineNumbers()}. */
+    public Invoice folioLineNumbers(List<Long> folioLineNumbers) {
+        this.folioLineNumbers = folioLineNumbers;
         return this;
     }
 
     /**
-     * Whether it is available as XML: it is not {@code simplified}, and the property had a {@code vat_id}.
+     * Whether it is available as XML: it is not {@code simplified}, and the hotel had a {@code vat_id}.
      */
     public boolean hasXml() {
         return hasXml;
@@ -248,7 +250,7 @@ public final class Invoice {
     }
 
     /**
-     * Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of
+     * Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of
      * their own, which begins with {@code TEST-}.
      */
     public String number() {
@@ -314,7 +316,7 @@ public final class Invoice {
     }
 
     /**
-     * The {@code hash} of the property's previous document; zeros for the first.
+     * The {@code hash} of the hotel's previous document; zeros for the first.
      */
     public String previousHash() {
         return previousHash;
@@ -363,6 +365,19 @@ public final class Invoice {
     /** Sets {@link #simplified()}. */
     public Invoice simplified(boolean simplified) {
         this.simplified = simplified;
+        return this;
+    }
+
+    /**
+     * Whether it is marked as a test. Tests have their own series of numbers.
+     */
+    public boolean test() {
+        return test;
+    }
+
+    /** Sets {@link #test()}. */
+    public Invoice test(boolean test) {
+        this.test = test;
         return this;
     }
 

@@ -12,13 +12,13 @@ public final class InvoiceCreate {
 
     @JsonProperty("language") private String language;
 
-    @JsonProperty("lines") private List<Long> lines;
-
-    @JsonProperty("paid") private Money paid;
+    @JsonProperty("line_numbers") private List<Integer> lineNumbers;
 
     @JsonProperty("payer") private Payer payer;
 
     @JsonProperty("payment_days") private Integer paymentDays;
+
+    @JsonProperty("prepaid_amount") private Long prepaidAmount;
 
     /**
      * The company or person that it is addressed to. Without one it is {@code simplified}, which is also possible after an
@@ -35,7 +35,7 @@ public final class InvoiceCreate {
     }
 
     /**
-     * The language of the document, a tag of BCP 47; by default the guest's.
+     * The language of the document, such as {@code de} or {@code pt-PT}; by default the guest's.
      */
     public String language() {
         return language;
@@ -50,32 +50,19 @@ public final class InvoiceCreate {
     /**
      * The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
      */
-    public List<Long> lines() {
-        return lines;
+    public List<Integer> lineNumbers() {
+        return lineNumbers;
     }
 
-    /** Sets {@link #lines()}. */
-    public InvoiceCreate lines(List<Long> lines) {
-        this.lines = lines;
+    /** Sets {@link #lineNumbers()}. */
+    public InvoiceCreate lineNumbers(List<Integer> lineNumbers) {
+        this.lineNumbers = lineNumbers;
         return this;
     }
 
     /**
-     * The part of its total that is paid already. By default its nights are paid as far as the stay is.
-     */
-    public Money paid() {
-        return paid;
-    }
-
-    /** Sets {@link #paid()}. */
-    public InvoiceCreate paid(Money paid) {
-        this.paid = paid;
-        return this;
-    }
-
-    /**
-     * The booker or a guest, whose charges it has; by default the payer of the {@code lines}, or else the booker. The
-     * charges of a company are invoiced on its account.
+     * The booker or a guest, whose charges it has; by default the payer of the {@code line_numbers}, or else the booker.
+     * The charges of a company are invoiced on its account.
      */
     public Payer payer() {
         return payer;
@@ -88,8 +75,8 @@ public final class InvoiceCreate {
     }
 
     /**
-     * The days until the rest is due; by default 0, or the property's {@code payment_days} for a buyer with a {@code vat_id}.
-     * With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+     * The days until the rest is due; by default 0, or the hotel's {@code payment_days} for a buyer with a {@code vat_id}. With
+     * 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
      */
     public Integer paymentDays() {
         return paymentDays;
@@ -98,6 +85,20 @@ public final class InvoiceCreate {
     /** Sets {@link #paymentDays()}. */
     public InvoiceCreate paymentDays(int paymentDays) {
         this.paymentDays = paymentDays;
+        return this;
+    }
+
+    /**
+     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+     * is.
+     */
+    public Long prepaidAmount() {
+        return prepaidAmount;
+    }
+
+    /** Sets {@link #prepaidAmount()}. */
+    public InvoiceCreate prepaidAmount(long prepaidAmount) {
+        this.prepaidAmount = prepaidAmount;
         return this;
     }
 }

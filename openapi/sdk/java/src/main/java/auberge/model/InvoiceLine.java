@@ -12,21 +12,21 @@ public final class InvoiceLine {
 
     @JsonProperty("from") private LocalDate from;
 
-    @JsonProperty("net_amount") private long netAmount;
+    @JsonProperty("levy_kind") private String levyKind;
 
-    @JsonProperty("percent") private Double percent;
+    @JsonProperty("levy_name") private String levyName;
+
+    @JsonProperty("levy_percent") private Double levyPercent;
+
+    @JsonProperty("net_amount") private long netAmount;
 
     @JsonProperty("quantity") private int quantity;
 
     @JsonProperty("reservation_id") private String reservationId;
 
-    @JsonProperty("tax_kind") private String taxKind;
-
-    @JsonProperty("tax_name") private String taxName;
-
-    @JsonProperty("tax_percent") private Double taxPercent;
-
     @JsonProperty("to") private LocalDate to;
+
+    @JsonProperty("vat_percent") private Double vatPercent;
 
     /**
      * As on the document.
@@ -55,6 +55,45 @@ public final class InvoiceLine {
     }
 
     /**
+     * With {@code levy_name}: {@code sales}, {@code service_charge} or {@code tourist}.
+     */
+    public String levyKind() {
+        return levyKind;
+    }
+
+    /** Sets {@link #levyKind()}. */
+    public InvoiceLine levyKind(String levyKind) {
+        this.levyKind = levyKind;
+        return this;
+    }
+
+    /**
+     * If the line itself is a service charge or a tax other than VAT: its name.
+     */
+    public String levyName() {
+        return levyName;
+    }
+
+    /** Sets {@link #levyName()}. */
+    public InvoiceLine levyName(String levyName) {
+        this.levyName = levyName;
+        return this;
+    }
+
+    /**
+     * With {@code levy_name}: its rate. Absent for a tax with an amount for each person and night.
+     */
+    public Double levyPercent() {
+        return levyPercent;
+    }
+
+    /** Sets {@link #levyPercent()}. */
+    public InvoiceLine levyPercent(double levyPercent) {
+        this.levyPercent = levyPercent;
+        return this;
+    }
+
+    /**
      * In minor units; negative for a discount or a reversal.
      */
     public long netAmount() {
@@ -64,19 +103,6 @@ public final class InvoiceLine {
     /** Sets {@link #netAmount()}. */
     public InvoiceLine netAmount(long netAmount) {
         this.netAmount = netAmount;
-        return this;
-    }
-
-    /**
-     * The rate of VAT; absent if it is not subject to VAT.
-     */
-    public Double percent() {
-        return percent;
-    }
-
-    /** Sets {@link #percent()}. */
-    public InvoiceLine percent(double percent) {
-        this.percent = percent;
         return this;
     }
 
@@ -107,45 +133,6 @@ public final class InvoiceLine {
     }
 
     /**
-     * With {@code tax_name}: {@code sales}, {@code service_charge} or {@code tourist}.
-     */
-    public String taxKind() {
-        return taxKind;
-    }
-
-    /** Sets {@link #taxKind()}. */
-    public InvoiceLine taxKind(String taxKind) {
-        this.taxKind = taxKind;
-        return this;
-    }
-
-    /**
-     * If the line is a service charge or a tax other than VAT: its name.
-     */
-    public String taxName() {
-        return taxName;
-    }
-
-    /** Sets {@link #taxName()}. */
-    public InvoiceLine taxName(String taxName) {
-        this.taxName = taxName;
-        return this;
-    }
-
-    /**
-     * With {@code tax_name}: its rate. Absent for a tax with an amount for each person and night.
-     */
-    public Double taxPercent() {
-        return taxPercent;
-    }
-
-    /** Sets {@link #taxPercent()}. */
-    public InvoiceLine taxPercent(double taxPercent) {
-        this.taxPercent = taxPercent;
-        return this;
-    }
-
-    /**
      * The date of the last charge; for nights, the morning after the last.
      */
     public LocalDate to() {
@@ -155,6 +142,19 @@ public final class InvoiceLine {
     /** Sets {@link #to()}. */
     public InvoiceLine to(LocalDate to) {
         this.to = to;
+        return this;
+    }
+
+    /**
+     * The rate of VAT; absent if it is not subject to VAT.
+     */
+    public Double vatPercent() {
+        return vatPercent;
+    }
+
+    /** Sets {@link #vatPercent()}. */
+    public InvoiceLine vatPercent(double vatPercent) {
+        this.vatPercent = vatPercent;
         return this;
     }
 }

@@ -12,7 +12,7 @@ public final class InvoicePayment {
 
     @JsonProperty("date") private LocalDate date;
 
-    @JsonProperty("paid_by") private String paidBy;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     /**
      * In minor units, less its refunds.
@@ -43,13 +43,13 @@ public final class InvoicePayment {
     /**
      * {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer} or {@code paid_elsewhere}.
      */
-    public String paidBy() {
-        return paidBy;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #paidBy()}. */
-    public InvoicePayment paidBy(String paidBy) {
-        this.paidBy = paidBy;
+    /** Sets {@link #paymentMethod()}. */
+    public InvoicePayment paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 }

@@ -55,7 +55,7 @@ public final class InvoiceVat {
     }
 
     /**
-     * The property's name for it; absent without a rate.
+     * The hotel's name for it; absent without a rate.
      */
     public String taxName() {
         return taxName;

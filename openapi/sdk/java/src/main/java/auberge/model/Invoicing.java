@@ -38,7 +38,7 @@ public final class Invoicing {
 
     /**
      * Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is
-     * true without an entry in the property's {@code acknowledged_uncertified}.
+     * true without an entry in the hotel's {@code acknowledged_uncertified}.
      */
     public Boolean disabled() {
         return disabled;

@@ -31,7 +31,7 @@ public final class JournalPosting {
     }
 
     /**
-     * By the property's present {@code accounting}.
+     * By the hotel's present {@code accounting}.
      */
     public String accountNumber() {
         return accountNumber;

@@ -9,26 +9,26 @@ import java.util.List;
  * A completed upgrade.
  */
 public final class LastUpgrade {
-    @JsonProperty("backup") private String backup;
+    @JsonProperty("backup_name") private String backupName;
 
     @JsonProperty("completed_at") private Instant completedAt;
 
     @JsonProperty("from_release") private String fromRelease;
 
-    @JsonProperty("steps") private List<String> steps;
+    @JsonProperty("step_descriptions") private List<String> stepDescriptions;
 
     @JsonProperty("to_release") private String toRelease;
 
     /**
      * The full backup that was made before it: its path on a single machine, its id in a cluster
      */
-    public String backup() {
-        return backup;
+    public String backupName() {
+        return backupName;
     }
 
-    /** Sets {@link #backup()}. */
-    public LastUpgrade backup(String backup) {
-        this.backup = backup;
+    /** Sets {@link #backupName()}. */
+    public LastUpgrade backupName(String backupName) {
+        this.backupName = backupName;
         return this;
     }
 
@@ -61,13 +61,13 @@ public final class LastUpgrade {
     /**
      * Its steps, one line each
      */
-    public List<String> steps() {
-        return steps;
+    public List<String> stepDescriptions() {
+        return stepDescriptions;
     }
 
-    /** Sets {@link #steps()}. */
-    public LastUpgrade steps(List<String> steps) {
-        this.steps = steps;
+    /** Sets {@link #stepDescriptions()}. */
+    public LastUpgrade stepDescriptions(List<String> stepDescriptions) {
+        this.stepDescriptions = stepDescriptions;
         return this;
     }
 

@@ -32,7 +32,7 @@ public final class LedgerBalance {
     }
 
     /**
-     * Positive if it is owed to the property. A deposit is negative.
+     * Positive if it is owed to the hotel. A deposit is negative.
      */
     public Balance balance() {
         return balance;

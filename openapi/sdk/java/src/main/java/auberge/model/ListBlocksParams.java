@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.time.LocalDate;
 
 /**
@@ -11,6 +12,8 @@ public final class ListBlocksParams {
     @JsonProperty("from") private LocalDate from;
 
     @JsonProperty("to") private LocalDate to;
+
+    @JsonProperty("updated_since") private Instant updatedSince;
 
     @JsonProperty("limit") private Integer limit;
 
@@ -39,6 +42,19 @@ public final class ListBlocksParams {
     /** Sets {@link #to()}. */
     public ListBlocksParams to(LocalDate to) {
         this.to = to;
+        return this;
+    }
+
+    /**
+     * Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
+     */
+    public Instant updatedSince() {
+        return updatedSince;
+    }
+
+    /** Sets {@link #updatedSince()}. */
+    public ListBlocksParams updatedSince(Instant updatedSince) {
+        this.updatedSince = updatedSince;
         return this;
     }
 

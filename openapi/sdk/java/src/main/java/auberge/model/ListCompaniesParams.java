@@ -2,14 +2,30 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 
 /**
  * Query parameters.
  */
 public final class ListCompaniesParams {
+    @JsonProperty("updated_since") private Instant updatedSince;
+
     @JsonProperty("limit") private Integer limit;
 
     @JsonProperty("cursor") private String cursor;
+
+    /**
+     * Only if changed at or after this instant
+     */
+    public Instant updatedSince() {
+        return updatedSince;
+    }
+
+    /** Sets {@link #updatedSince()}. */
+    public ListCompaniesParams updatedSince(Instant updatedSince) {
+        this.updatedSince = updatedSince;
+        return this;
+    }
 
     /**
      * The maximum number of items of the page. If omitted, the page has all items.

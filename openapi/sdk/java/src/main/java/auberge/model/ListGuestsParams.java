@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 
 /**
  * Query parameters.
@@ -10,6 +11,8 @@ public final class ListGuestsParams {
     @JsonProperty("q") private String q;
 
     @JsonProperty("in_register") private Boolean inRegister;
+
+    @JsonProperty("updated_since") private Instant updatedSince;
 
     @JsonProperty("limit") private Integer limit;
 
@@ -40,6 +43,20 @@ public final class ListGuestsParams {
     /** Sets {@link #inRegister()}. */
     public ListGuestsParams inRegister(boolean inRegister) {
         this.inRegister = inRegister;
+        return this;
+    }
+
+    /**
+     * Only if changed or deleted at or after this instant, in the order of the changes. Not with {@code q} or
+     * {@code in_register}
+     */
+    public Instant updatedSince() {
+        return updatedSince;
+    }
+
+    /** Sets {@link #updatedSince()}. */
+    public ListGuestsParams updatedSince(Instant updatedSince) {
+        this.updatedSince = updatedSince;
         return this;
     }
 

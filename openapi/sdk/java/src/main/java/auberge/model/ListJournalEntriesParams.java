@@ -14,8 +14,6 @@ public final class ListJournalEntriesParams {
 
     @JsonProperty("preview") private Boolean preview;
 
-    @JsonProperty("format") private JournalFormat format;
-
     @JsonProperty("limit") private Integer limit;
 
     @JsonProperty("cursor") private String cursor;
@@ -47,7 +45,7 @@ public final class ListJournalEntriesParams {
     }
 
     /**
-     * Also the entries that the open day has so far. Not with {@code format}
+     * Also the entries that the open day has so far
      */
     public Boolean preview() {
         return preview;
@@ -56,19 +54,6 @@ public final class ListJournalEntriesParams {
     /** Sets {@link #preview()}. */
     public ListJournalEntriesParams preview(boolean preview) {
         this.preview = preview;
-        return this;
-    }
-
-    /**
-     * The format of a file. SDKs read only pages; they get the files in the archive
-     */
-    public JournalFormat format() {
-        return format;
-    }
-
-    /** Sets {@link #format()}. */
-    public ListJournalEntriesParams format(JournalFormat format) {
-        this.format = format;
         return this;
     }
 

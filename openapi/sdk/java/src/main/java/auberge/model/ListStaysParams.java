@@ -12,7 +12,9 @@ public final class ListStaysParams {
 
     @JsonProperty("room_number") private String roomNumber;
 
-    @JsonProperty("date") private LocalDate date;
+    @JsonProperty("check_out") private LocalDate checkOut;
+
+    @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("limit") private Integer limit;
 
@@ -45,16 +47,29 @@ public final class ListStaysParams {
     }
 
     /**
-     * The check-out date of stays that are {@code in_house} or {@code departed}, and the check-in date of others. By default,
-     * all that are in house are listed, and for other statuses the hotel's business date counts.
+     * Only with this date of departure, for the statuses {@code in_house} and {@code departed}. By default all that are in house
+     * are listed, or those that have departed on the hotel's business date.
      */
-    public LocalDate date() {
-        return date;
+    public LocalDate checkOut() {
+        return checkOut;
     }
 
-    /** Sets {@link #date()}. */
-    public ListStaysParams date(LocalDate date) {
-        this.date = date;
+    /** Sets {@link #checkOut()}. */
+    public ListStaysParams checkOut(LocalDate checkOut) {
+        this.checkOut = checkOut;
+        return this;
+    }
+
+    /**
+     * Only with this check-in date, for the other statuses. By default the hotel's business date.
+     */
+    public LocalDate checkIn() {
+        return checkIn;
+    }
+
+    /** Sets {@link #checkIn()}. */
+    public ListStaysParams checkIn(LocalDate checkIn) {
+        this.checkIn = checkIn;
         return this;
     }
 

@@ -4,8 +4,8 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The property's own texts for emails to guests, in one language. Without a text in their language, guests get
- * the English one, else the one in the property's language.
+ * The hotel's own texts for emails to guests, in one language. Without a text in their language, guests get the
+ * English one, else the one in the hotel's language.
  */
 public final class MailTexts {
     @JsonProperty("after_departure") private String afterDeparture;

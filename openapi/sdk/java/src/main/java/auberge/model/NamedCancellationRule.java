@@ -25,7 +25,7 @@ public final class NamedCancellationRule {
     }
 
     /**
-     * Unique within the property. Guests do not see it.
+     * Unique within the hotel. Guests do not see it.
      */
     public String name() {
         return name;

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A payment method that the property takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}.
+ * A payment method that the hotel takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}.
  */
 public final class NamedMethod {
     @JsonProperty("active") private Boolean active;

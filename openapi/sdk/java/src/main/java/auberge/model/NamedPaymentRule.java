@@ -12,7 +12,7 @@ public final class NamedPaymentRule {
     @JsonProperty("payment") private PaymentRule payment;
 
     /**
-     * Unique within the property. Guests do not see it.
+     * Unique within the hotel. Guests do not see it.
      */
     public String name() {
         return name;

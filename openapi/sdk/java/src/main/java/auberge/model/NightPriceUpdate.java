@@ -2,20 +2,21 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
 
 /**
  * A price of a rate plan.
  */
 public final class NightPriceUpdate {
-    @JsonProperty("amount") private Long amount;
+    @JsonProperty("amount") private Optional<Long> amount;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
     /**
-     * The price of a room for a night, in minor units; null: the seasonal price again.
+     * The price of a room for a night, in minor units; null: the seasonal price again; absent: unchanged.
      */
-    public NightPriceUpdate amount(long amount) {
-        this.amount = amount;
+    public NightPriceUpdate amount(Long amount) {
+        this.amount = Optional.ofNullable(amount);
         return this;
     }
 

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class NodeLoad {
     @JsonProperty("cpu_cores") private double cpuCores;
 
-    @JsonProperty("leaders") private int leaders;
+    @JsonProperty("leader_count") private int leaderCount;
 
-    @JsonProperty("replicas") private int replicas;
+    @JsonProperty("replica_count") private int replicaCount;
 
     /**
      * CPU use of its process, in cores
@@ -29,26 +29,26 @@ public final class NodeLoad {
     /**
      * Number of groups that it leads
      */
-    public int leaders() {
-        return leaders;
+    public int leaderCount() {
+        return leaderCount;
     }
 
-    /** Sets {@link #leaders()}. */
-    public NodeLoad leaders(int leaders) {
-        this.leaders = leaders;
+    /** Sets {@link #leaderCount()}. */
+    public NodeLoad leaderCount(int leaderCount) {
+        this.leaderCount = leaderCount;
         return this;
     }
 
     /**
      * Number of replicas
      */
-    public int replicas() {
-        return replicas;
+    public int replicaCount() {
+        return replicaCount;
     }
 
-    /** Sets {@link #replicas()}. */
-    public NodeLoad replicas(int replicas) {
-        this.replicas = replicas;
+    /** Sets {@link #replicaCount()}. */
+    public NodeLoad replicaCount(int replicaCount) {
+        this.replicaCount = replicaCount;
         return this;
     }
 }

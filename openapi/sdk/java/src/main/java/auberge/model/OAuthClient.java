@@ -15,7 +15,7 @@ public final class OAuthClient {
 
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
 
-    @JsonProperty("hotels") private List<String> hotels;
+    @JsonProperty("hotel_ids") private List<String> hotelIds;
 
     @JsonProperty("kind") private OAuthClientKind kind;
 
@@ -71,13 +71,13 @@ public final class OAuthClient {
     /**
      * Hotels ({@code htl_…}) at which the client's scopes apply, or only {@code *} for all hotels.
      */
-    public List<String> hotels() {
-        return hotels;
+    public List<String> hotelIds() {
+        return hotelIds;
     }
 
-    /** Sets {@link #hotels()}. */
-    public OAuthClient hotels(List<String> hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelIds()}. */
+    public OAuthClient hotelIds(List<String> hotelIds) {
+        this.hotelIds = hotelIds;
         return this;
     }
 

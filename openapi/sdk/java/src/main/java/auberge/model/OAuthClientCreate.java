@@ -10,7 +10,7 @@ import java.util.List;
 public final class OAuthClientCreate {
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
 
-    @JsonProperty("hotels") private List<String> hotels;
+    @JsonProperty("hotel_ids") private List<String> hotelIds;
 
     @JsonProperty("kind") private OAuthClientKind kind;
 
@@ -39,13 +39,13 @@ public final class OAuthClientCreate {
      * allow nothing, and {@code reservations:read} and {@code payments:read} cover the client's own bookings only. Staff who
      * sign in to it keep their roles at these hotels only.
      */
-    public List<String> hotels() {
-        return hotels;
+    public List<String> hotelIds() {
+        return hotelIds;
     }
 
-    /** Sets {@link #hotels()}. */
-    public OAuthClientCreate hotels(List<String> hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelIds()}. */
+    public OAuthClientCreate hotelIds(List<String> hotelIds) {
+        this.hotelIds = hotelIds;
         return this;
     }
 

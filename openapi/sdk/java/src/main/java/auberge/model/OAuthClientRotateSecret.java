@@ -7,19 +7,18 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A rotation of a client's secret.
  */
 public final class OAuthClientRotateSecret {
-    @JsonProperty("overlap_secs") private Integer overlapSecs;
+    @JsonProperty("overlap_seconds") private Integer overlapSeconds;
 
     /**
-     * How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day).
-     * Use 0 if the previous secret may be known to others.
+     * How long the previous secret stays valid, in seconds. Use 0 if it may be known to others.
      */
-    public Integer overlapSecs() {
-        return overlapSecs;
+    public Integer overlapSeconds() {
+        return overlapSeconds;
     }
 
-    /** Sets {@link #overlapSecs()}. */
-    public OAuthClientRotateSecret overlapSecs(int overlapSecs) {
-        this.overlapSecs = overlapSecs;
+    /** Sets {@link #overlapSeconds()}. */
+    public OAuthClientRotateSecret overlapSeconds(int overlapSeconds) {
+        this.overlapSeconds = overlapSeconds;
         return this;
     }
 }

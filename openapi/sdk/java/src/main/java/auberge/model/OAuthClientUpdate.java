@@ -10,7 +10,7 @@ import java.util.List;
 public final class OAuthClientUpdate {
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
 
-    @JsonProperty("hotels") private List<String> hotels;
+    @JsonProperty("hotel_ids") private List<String> hotelIds;
 
     @JsonProperty("name") private String name;
 
@@ -32,8 +32,8 @@ public final class OAuthClientUpdate {
      * allow nothing, and {@code reservations:read} and {@code payments:read} cover the client's own bookings only. Staff who
      * sign in to it keep their roles at these hotels only.
      */
-    public OAuthClientUpdate hotels(List<String> hotels) {
-        this.hotels = hotels;
+    public OAuthClientUpdate hotelIds(List<String> hotelIds) {
+        this.hotelIds = hotelIds;
         return this;
     }
 

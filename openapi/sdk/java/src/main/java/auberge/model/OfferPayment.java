@@ -12,9 +12,9 @@ public final class OfferPayment {
 
     @JsonProperty("due") private PaymentDue due;
 
-    @JsonProperty("later") private List<ScheduledCharge> later;
+    @JsonProperty("due_now") private Money dueNow;
 
-    @JsonProperty("now") private Money now;
+    @JsonProperty("later") private List<ScheduledCharge> later;
 
     @JsonProperty("transfer_days") private Integer transferDays;
 
@@ -46,6 +46,19 @@ public final class OfferPayment {
     }
 
     /**
+     * The amount that confirms the booking.
+     */
+    public Money dueNow() {
+        return dueNow;
+    }
+
+    /** Sets {@link #dueNow()}. */
+    public OfferPayment dueNow(Money dueNow) {
+        this.dueNow = dueNow;
+        return this;
+    }
+
+    /**
      * The later charges of the saved card. Omitted if there are none.
      */
     public List<ScheduledCharge> later() {
@@ -59,21 +72,8 @@ public final class OfferPayment {
     }
 
     /**
-     * The amount that confirms the booking.
-     */
-    public Money now() {
-        return now;
-    }
-
-    /** Sets {@link #now()}. */
-    public OfferPayment now(Money now) {
-        this.now = now;
-        return this;
-    }
-
-    /**
-     * Present if {@code now} can be paid by bank transfer instead, within so many days and before the arrival: confirm the
-     * hold with {@code by_transfer}.
+     * Present if {@code due_now} can be paid by bank transfer instead, within so many days and before the arrival: confirm
+     * the hold with {@code by_transfer}.
      */
     public Integer transferDays() {
         return transferDays;

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A record of a property, in the form that an import takes over.
+ * A record of a hotel, in the form that an import takes over.
  */
 public final class OriginalRecord {
     @JsonProperty("kind") private OriginalRecordKind kind;

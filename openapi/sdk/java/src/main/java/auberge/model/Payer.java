@@ -40,7 +40,7 @@ public final class Payer {
     }
 
     /**
-     * Of a {@code guest}: the stay. A routing has none, because it applies to the guest of each stay.
+     * Of a {@code guest}: the stay.
      */
     public String stayId() {
         return stayId;

@@ -10,7 +10,7 @@ import java.util.List;
  * A payment.
  */
 public final class Payment {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("attention") private List<PaymentAttention> attention;
 
@@ -18,7 +18,7 @@ public final class Payment {
 
     @JsonProperty("created_at") private Instant createdAt;
 
-    @JsonProperty("credit_notes") private List<CreditNote> creditNotes;
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("disputes") private List<Dispute> disputes;
 
@@ -30,15 +30,17 @@ public final class Payment {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
-    @JsonProperty("method") private String method;
-
-    @JsonProperty("method_name") private String methodName;
-
     @JsonProperty("next_action") private NextAction nextAction;
 
     @JsonProperty("payer") private Payer payer;
 
+    @JsonProperty("payment_method") private String paymentMethod;
+
+    @JsonProperty("payment_method_name") private String paymentMethodName;
+
     @JsonProperty("receipt_number") private String receiptNumber;
+
+    @JsonProperty("refund_receipts") private List<RefundReceipt> refundReceipts;
 
     @JsonProperty("refunded") private Money refunded;
 
@@ -56,19 +58,21 @@ public final class Payment {
 
     @JsonProperty("timeline") private List<TimelineEntry> timeline;
 
+    @JsonProperty("updated_at") private Instant updatedAt;
+
     @JsonProperty("value_date") private LocalDate valueDate;
 
     @JsonProperty("void_reason") private String voidReason;
 
     /**
-     * The amount; 0 for a payment that only saves a card. Absent until it is known.
+     * In minor units; 0 for a payment that only saves a card. Absent until it is known.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public Payment amount(Money amount) {
+    public Payment amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -113,15 +117,15 @@ public final class Payment {
     }
 
     /**
-     * The receipts of the refunds, in the order of their numbers.
+     * The currency of {@code amount} (ISO 4217), such as {@code EUR}.
      */
-    public List<CreditNote> creditNotes() {
-        return creditNotes;
+    public String currency() {
+        return currency;
     }
 
-    /** Sets {@link #creditNotes()}. */
-    public Payment creditNotes(List<CreditNote> creditNotes) {
-        this.creditNotes = creditNotes;
+    /** Sets {@link #currency()}. */
+    public Payment currency(String currency) {
+        this.currency = currency;
         return this;
     }
 
@@ -191,34 +195,6 @@ public final class Payment {
     }
 
     /**
-     * How it is paid: {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer}, {@code moved_credit}, or the id of one of
-     * the property's {@code payment_methods}.
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public Payment method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * The method for display, in English: {@code Visa •••• 4242}, {@code Cash}. Absent until the card is known, and after an
-     * erasure.
-     */
-    public String methodName() {
-        return methodName;
-    }
-
-    /** Sets {@link #methodName()}. */
-    public Payment methodName(String methodName) {
-        this.methodName = methodName;
-        return this;
-    }
-
-    /**
      * The action that the guest has to take, while {@code requires_action}.
      */
     public NextAction nextAction() {
@@ -245,6 +221,34 @@ public final class Payment {
     }
 
     /**
+     * How it is paid: {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer}, {@code moved_credit}, or the id of one of
+     * the hotel's {@code payment_methods}.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public Payment paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
+        return this;
+    }
+
+    /**
+     * The method for display, in English: {@code Visa •••• 4242}, {@code Cash}. Absent until the card is known, and after an
+     * erasure.
+     */
+    public String paymentMethodName() {
+        return paymentMethodName;
+    }
+
+    /** Sets {@link #paymentMethodName()}. */
+    public Payment paymentMethodName(String paymentMethodName) {
+        this.paymentMethodName = paymentMethodName;
+        return this;
+    }
+
+    /**
      * {@code R-000123}, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
      * or recovery a new series begins: {@code R-20270601093000-000001}.
      */
@@ -255,6 +259,19 @@ public final class Payment {
     /** Sets {@link #receiptNumber()}. */
     public Payment receiptNumber(String receiptNumber) {
         this.receiptNumber = receiptNumber;
+        return this;
+    }
+
+    /**
+     * The receipts of the refunds, in the order of their numbers.
+     */
+    public List<RefundReceipt> refundReceipts() {
+        return refundReceipts;
+    }
+
+    /** Sets {@link #refundReceipts()}. */
+    public Payment refundReceipts(List<RefundReceipt> refundReceipts) {
+        this.refundReceipts = refundReceipts;
         return this;
     }
 
@@ -360,6 +377,19 @@ public final class Payment {
     /** Sets {@link #timeline()}. */
     public Payment timeline(List<TimelineEntry> timeline) {
         this.timeline = timeline;
+        return this;
+    }
+
+    /**
+     * When it or one of its refunds was last changed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Payment updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 

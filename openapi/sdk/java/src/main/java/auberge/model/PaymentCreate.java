@@ -8,7 +8,7 @@ import java.time.LocalDate;
  * A payment to start.
  */
 public final class PaymentCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("invoice_id") private String invoiceId;
 
@@ -23,16 +23,16 @@ public final class PaymentCreate {
     @JsonProperty("value_date") private LocalDate valueDate;
 
     /**
-     * A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-     * are part of that only for the methods of staff. By card, a hold and a change that waits for its payment are
-     * paid in full. Staff can enter any amount above 0.
+     * A part of the balance of a confirmed reservation, in minor units of its currency. By default all that is due;
+     * taxes that are paid at the hotel are part of that only for the methods of staff. By card, a hold and a change
+     * that waits for its payment are paid in full. Staff can enter any amount above 0.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public PaymentCreate amount(Money amount) {
+    public PaymentCreate amount(long amount) {
         this.amount = amount;
         return this;
     }

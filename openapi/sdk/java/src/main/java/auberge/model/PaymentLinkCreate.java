@@ -7,18 +7,18 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A payment link to mail.
  */
 public final class PaymentLinkCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     /**
-     * By default the amount that was requested before, or the unpaid deposit, or else all that is due without
-     * {@code taxes_at_hotel}.
+     * In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is
+     * due without {@code taxes_at_hotel}.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public PaymentLinkCreate amount(Money amount) {
+    public PaymentLinkCreate amount(long amount) {
         this.amount = amount;
         return this;
     }

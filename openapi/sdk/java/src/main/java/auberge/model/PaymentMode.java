@@ -5,13 +5,13 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The bank of a server: its {@code sandbox}, Stripe in {@code test} or {@code live} mode, or {@code none} if guests pay at the hotel.
+ * How a guest for whom staff books pays.
  */
 public enum PaymentMode {
-    SANDBOX("sandbox"),
-    TEST("test"),
-    LIVE("live"),
-    NONE("none"),
+    CARD("card"),
+    AT_HOTEL("at_hotel"),
+    LINK("link"),
+    DEPOSIT("deposit"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

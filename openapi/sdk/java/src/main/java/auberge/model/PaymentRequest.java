@@ -8,21 +8,23 @@ import java.time.Instant;
  * An amount that the guest was asked to pay.
  */
 public final class PaymentRequest {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("at") private Instant at;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("reason") private PaymentRequestReason reason;
 
     /**
-     * The part that is still unpaid.
+     * The part that is still unpaid, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public PaymentRequest amount(Money amount) {
+    public PaymentRequest amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -37,6 +39,19 @@ public final class PaymentRequest {
     /** Sets {@link #at()}. */
     public PaymentRequest at(Instant at) {
         this.at = at;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public PaymentRequest currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

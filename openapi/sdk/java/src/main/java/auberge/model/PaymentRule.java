@@ -11,7 +11,7 @@ public final class PaymentRule {
 
     @JsonProperty("due") private PaymentDue due;
 
-    @JsonProperty("percent") private Integer percent;
+    @JsonProperty("percent") private Double percent;
 
     /**
      * The saved card is charged the rest so many days before arrival. Only for {@code deposit} and {@code guarantee}. If absent,
@@ -41,14 +41,14 @@ public final class PaymentRule {
     }
 
     /**
-     * The deposit, in percent of the total. Only for {@code deposit}, which requires it. 100 means {@code now}.
+     * The deposit, in whole percent of the total. Only for {@code deposit}, which requires it. 100 means {@code now}.
      */
-    public Integer percent() {
+    public Double percent() {
         return percent;
     }
 
     /** Sets {@link #percent()}. */
-    public PaymentRule percent(int percent) {
+    public PaymentRule percent(double percent) {
         this.percent = percent;
         return this;
     }

@@ -7,19 +7,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The settings for a card form of your own.
  */
 public final class PaymentSettings {
-    @JsonProperty("mode") private PaymentMode mode;
+    @JsonProperty("mode") private PaymentsPaymentMode mode;
 
     @JsonProperty("publishable_key") private String publishableKey;
 
     /**
      * The bank. Money moves in the mode {@code live} only.
      */
-    public PaymentMode mode() {
+    public PaymentsPaymentMode mode() {
         return mode;
     }
 
     /** Sets {@link #mode()}. */
-    public PaymentSettings mode(PaymentMode mode) {
+    public PaymentSettings mode(PaymentsPaymentMode mode) {
         this.mode = mode;
         return this;
     }

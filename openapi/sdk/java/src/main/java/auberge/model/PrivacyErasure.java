@@ -8,7 +8,7 @@ import java.util.List;
  * The result of an erasure.
  */
 public final class PrivacyErasure {
-    @JsonProperty("account") private boolean account;
+    @JsonProperty("account_closed") private boolean accountClosed;
 
     @JsonProperty("guest_record_count") private long guestRecordCount;
 
@@ -25,13 +25,13 @@ public final class PrivacyErasure {
     /**
      * Whether an account was closed
      */
-    public boolean account() {
-        return account;
+    public boolean accountClosed() {
+        return accountClosed;
     }
 
-    /** Sets {@link #account()}. */
-    public PrivacyErasure account(boolean account) {
-        this.account = account;
+    /** Sets {@link #accountClosed()}. */
+    public PrivacyErasure accountClosed(boolean accountClosed) {
+        this.accountClosed = accountClosed;
         return this;
     }
 

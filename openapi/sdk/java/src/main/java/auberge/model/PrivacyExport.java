@@ -8,8 +8,6 @@ import java.util.List;
  * The personal data of one person.
  */
 public final class PrivacyExport {
-    @JsonProperty("account") private ExportedAccount account;
-
     @JsonProperty("channel_messages") private List<ExportedMessage> channelMessages;
 
     @JsonProperty("enquiries") private List<ExportedEnquiry> enquiries;
@@ -30,18 +28,7 @@ public final class PrivacyExport {
 
     @JsonProperty("reviews") private List<Review> reviews;
 
-    /**
-     * The account with this address. Absent for the managers of hotels
-     */
-    public ExportedAccount account() {
-        return account;
-    }
-
-    /** Sets {@link #account()}. */
-    public PrivacyExport account(ExportedAccount account) {
-        this.account = account;
-        return this;
-    }
+    @JsonProperty("user") private ExportedAccount user;
 
     /**
      * The bookings from portals that wait for a hotel's staff
@@ -83,7 +70,7 @@ public final class PrivacyExport {
     }
 
     /**
-     * The person's records at properties
+     * The person's records at hotels
      */
     public List<ExportedGuest> guestRecords() {
         return guestRecords;
@@ -96,7 +83,7 @@ public final class PrivacyExport {
     }
 
     /**
-     * The properties to whose staff the address is invited
+     * The hotels to whose staff the address is invited
      */
     public List<String> invitedHotelIds() {
         return invitedHotelIds;
@@ -170,6 +157,19 @@ public final class PrivacyExport {
     /** Sets {@link #reviews()}. */
     public PrivacyExport reviews(List<Review> reviews) {
         this.reviews = reviews;
+        return this;
+    }
+
+    /**
+     * The account with this address. Absent for the managers of hotels
+     */
+    public ExportedAccount user() {
+        return user;
+    }
+
+    /** Sets {@link #user()}. */
+    public PrivacyExport user(ExportedAccount user) {
+        this.user = user;
         return this;
     }
 }

@@ -42,7 +42,7 @@ public final class PrivacyRequest {
     }
 
     /**
-     * The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+     * The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's
      * rooms in those of others, but no account. Or the id of a person in the guest register, from {@code listGuests} with
      * {@code in_register}
      */

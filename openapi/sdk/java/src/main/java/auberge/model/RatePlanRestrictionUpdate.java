@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Changes to the restrictions of one rate plan. Absent fields are unchanged.
+ * Changes to the restrictions of one rate plan. Absent members are unchanged.
  */
 public final class RatePlanRestrictionUpdate {
     @JsonProperty("closed") private Boolean closed;

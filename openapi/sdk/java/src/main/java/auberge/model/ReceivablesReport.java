@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * The open items of all companies of a property.
+ * The open items of all companies of a hotel.
  */
 public final class ReceivablesReport {
     @JsonProperty("ages") private OpenAmounts ages;

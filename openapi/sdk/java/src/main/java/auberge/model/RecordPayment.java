@@ -12,7 +12,7 @@ public final class RecordPayment {
 
     @JsonProperty("date") private LocalDate date;
 
-    @JsonProperty("method") private String method;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     /**
      * Negative for a refund.
@@ -43,13 +43,13 @@ public final class RecordPayment {
     /**
      * As in reports.
      */
-    public String method() {
-        return method;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #method()}. */
-    public RecordPayment method(String method) {
-        this.method = method;
+    /** Sets {@link #paymentMethod()}. */
+    public RecordPayment paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 }

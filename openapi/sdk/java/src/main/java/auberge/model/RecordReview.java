@@ -10,7 +10,7 @@ import java.time.Instant;
 public final class RecordReview {
     @JsonProperty("author") private String author;
 
-    @JsonProperty("rating") private int rating;
+    @JsonProperty("score") private int score;
 
     @JsonProperty("text") private String text;
 
@@ -34,13 +34,13 @@ public final class RecordReview {
     /**
      * From 1 to 10.
      */
-    public int rating() {
-        return rating;
+    public int score() {
+        return score;
     }
 
-    /** Sets {@link #rating()}. */
-    public RecordReview rating(int rating) {
-        this.rating = rating;
+    /** Sets {@link #score()}. */
+    public RecordReview score(int score) {
+        this.score = score;
         return this;
     }
 

@@ -8,9 +8,11 @@ import java.time.Instant;
  * A refund.
  */
 public final class Refund {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("id") private String id;
 
@@ -31,14 +33,14 @@ public final class Refund {
     @JsonProperty("withdrawn") private boolean withdrawn;
 
     /**
-     * An amount of money.
+     * In minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public Refund amount(Money amount) {
+    public Refund amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -53,6 +55,19 @@ public final class Refund {
     /** Sets {@link #createdAt()}. */
     public Refund createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217), such as {@code EUR}.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public Refund currency(String currency) {
+        this.currency = currency;
         return this;
     }
 
@@ -136,7 +151,7 @@ public final class Refund {
     }
 
     /**
-     * The {@code method} with which it was settled.
+     * The payment method with which it was settled.
      */
     public String settledWith() {
         return settledWith;

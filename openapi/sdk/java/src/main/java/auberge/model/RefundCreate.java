@@ -8,32 +8,32 @@ import java.util.List;
  * A refund to create.
  */
 public final class RefundCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("beyond_credit") private BeyondCredit beyondCredit;
 
-    @JsonProperty("lines") private List<Long> lines;
+    @JsonProperty("line_numbers") private List<Long> lineNumbers;
 
     @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reason") private String reason;
 
     /**
-     * The amount; by default all that is left.
+     * In minor units of the payment's currency; by default all that is left.
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public RefundCreate amount(Money amount) {
+    public RefundCreate amount(long amount) {
         this.amount = amount;
         return this;
     }
 
     /**
      * The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
-     * are {@code lines}.
+     * are {@code line_numbers}.
      */
     public BeyondCredit beyondCredit() {
         return beyondCredit;
@@ -46,16 +46,16 @@ public final class RefundCreate {
     }
 
     /**
-     * The numbers of the folio's charges that the discount lowers. It then takes back exactly their taxes, and
-     * {@code amount} is by default all that is left of them. Without them, it lowers the payer's nights first.
+     * The folio's charges that the discount lowers. It then takes back exactly their taxes, and {@code amount} is by
+     * default all that is left of them. Without them, it lowers the payer's nights first.
      */
-    public List<Long> lines() {
-        return lines;
+    public List<Long> lineNumbers() {
+        return lineNumbers;
     }
 
-    /** Sets {@link #lines()}. */
-    public RefundCreate lines(List<Long> lines) {
-        this.lines = lines;
+    /** Sets {@link #lineNumbers()}. */
+    public RefundCreate lineNumbers(List<Long> lineNumbers) {
+        this.lineNumbers = lineNumbers;
         return this;
     }
 

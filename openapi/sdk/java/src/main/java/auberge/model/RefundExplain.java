@@ -40,7 +40,7 @@ public final class RefundExplain {
     }
 
     /**
-     * The reason of the discount.
+     * Only staff reads it, and it is erased with the guest.
      */
     public String reason() {
         return reason;

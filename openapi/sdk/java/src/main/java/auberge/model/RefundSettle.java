@@ -7,23 +7,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How a guest was paid in another way.
  */
 public final class RefundSettle {
-    @JsonProperty("method") private String method;
-
     @JsonProperty("note") private String note;
 
-    /**
-     * The way in which the money went out, for the books: not {@code card}. By default that of a payment at the hotel, or
-     * else {@code bank_transfer}.
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public RefundSettle method(String method) {
-        this.method = method;
-        return this;
-    }
+    @JsonProperty("payment_method") private String paymentMethod;
 
     /**
      * For example {@code Bank transfer of 24 November}.
@@ -35,6 +21,20 @@ public final class RefundSettle {
     /** Sets {@link #note()}. */
     public RefundSettle note(String note) {
         this.note = note;
+        return this;
+    }
+
+    /**
+     * The way in which the money went out, for the books: not {@code card}. By default that of a payment at the hotel, or
+     * else {@code bank_transfer}.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public RefundSettle paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 
 /**
- * A person in the guest register. The property's {@code guest_register} decides which details are required; the others
+ * A person in the guest register. The hotel's {@code guest_register} decides which details are required; the others
  * are not stored.
  */
 public final class RegisteredPerson {

@@ -5,8 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The meaning of rows that repeat a stay. {@code rooms}: each is a room. The others make one stay of them:
- * {@code instalments} adds their prices and payments, {@code payments} adds only their payments, and {@code copies} adds nothing.
+ * The meaning of rows with the same number, dates and room type.
  */
 public enum RepeatedRows {
     ROOMS("rooms"),

@@ -19,7 +19,7 @@ public final class ReplicaMove {
 
     @JsonProperty("ended_at") private Instant endedAt;
 
-    @JsonProperty("from") private String from;
+    @JsonProperty("from_node") private String fromNode;
 
     @JsonProperty("group") private String group;
 
@@ -43,7 +43,7 @@ public final class ReplicaMove {
 
     @JsonProperty("take") private List<String> take;
 
-    @JsonProperty("to") private String to;
+    @JsonProperty("to_node") private String toNode;
 
     /**
      * Bytes that were transferred
@@ -113,13 +113,13 @@ public final class ReplicaMove {
     /**
      * The node that the replica or leadership leaves; absent if a replica is only added
      */
-    public String from() {
-        return from;
+    public String fromNode() {
+        return fromNode;
     }
 
-    /** Sets {@link #from()}. */
-    public ReplicaMove from(String from) {
-        this.from = from;
+    /** Sets {@link #fromNode()}. */
+    public ReplicaMove fromNode(String fromNode) {
+        this.fromNode = fromNode;
         return this;
     }
 
@@ -269,13 +269,13 @@ public final class ReplicaMove {
     /**
      * The node that the replica or leadership moves to; absent if a replica is only removed
      */
-    public String to() {
-        return to;
+    public String toNode() {
+        return toNode;
     }
 
-    /** Sets {@link #to()}. */
-    public ReplicaMove to(String to) {
-        this.to = to;
+    /** Sets {@link #toNode()}. */
+    public ReplicaMove toNode(String toNode) {
+        this.toNode = toNode;
         return this;
     }
 }

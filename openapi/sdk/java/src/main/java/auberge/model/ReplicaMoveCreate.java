@@ -7,24 +7,24 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A request to move a replica or leadership.
  */
 public final class ReplicaMoveCreate {
-    @JsonProperty("from") private String from;
+    @JsonProperty("from_node") private String fromNode;
 
     @JsonProperty("group") private String group;
 
     @JsonProperty("leader_only") private Boolean leaderOnly;
 
-    @JsonProperty("to") private String to;
+    @JsonProperty("to_node") private String toNode;
 
     /**
      * The node that it leaves; chosen by the directory if absent
      */
-    public String from() {
-        return from;
+    public String fromNode() {
+        return fromNode;
     }
 
-    /** Sets {@link #from()}. */
-    public ReplicaMoveCreate from(String from) {
-        this.from = from;
+    /** Sets {@link #fromNode()}. */
+    public ReplicaMoveCreate fromNode(String fromNode) {
+        this.fromNode = fromNode;
         return this;
     }
 
@@ -57,13 +57,13 @@ public final class ReplicaMoveCreate {
     /**
      * The node that takes the replica or leadership
      */
-    public String to() {
-        return to;
+    public String toNode() {
+        return toNode;
     }
 
-    /** Sets {@link #to()}. */
-    public ReplicaMoveCreate to(String to) {
-        this.to = to;
+    /** Sets {@link #toNode()}. */
+    public ReplicaMoveCreate toNode(String toNode) {
+        this.toNode = toNode;
         return this;
     }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The money that came in one way.
  */
 public final class ReportPayments {
-    @JsonProperty("paid_by") private String paidBy;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("received_amount") private long receivedAmount;
 
@@ -16,13 +16,13 @@ public final class ReportPayments {
     /**
      * {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer} or {@code paid_elsewhere}.
      */
-    public String paidBy() {
-        return paidBy;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #paidBy()}. */
-    public ReportPayments paidBy(String paidBy) {
-        this.paidBy = paidBy;
+    /** Sets {@link #paymentMethod()}. */
+    public ReportPayments paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 

@@ -42,6 +42,8 @@ public final class Reservation {
 
     @JsonProperty("extras") private List<BookedExtra> extras;
 
+    @JsonProperty("fee") private Money fee;
+
     @JsonProperty("fee_if_cancelled_now") private Money feeIfCancelledNow;
 
     @JsonProperty("guest") private ReservationGuest guest;
@@ -72,8 +74,6 @@ public final class Reservation {
 
     @JsonProperty("payout_due") private Money payoutDue;
 
-    @JsonProperty("penalty") private Money penalty;
-
     @JsonProperty("promo_code") private String promoCode;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
@@ -103,6 +103,8 @@ public final class Reservation {
     @JsonProperty("taxes") private List<Tax> taxes;
 
     @JsonProperty("taxes_at_hotel") private List<TaxAtHotel> taxesAtHotel;
+
+    @JsonProperty("test") private boolean test;
 
     @JsonProperty("time_zone") private String timeZone;
 
@@ -329,6 +331,19 @@ public final class Reservation {
     }
 
     /**
+     * The fee of a cancellation, a no-show or an early departure.
+     */
+    public Money fee() {
+        return fee;
+    }
+
+    /** Sets {@link #fee()}. */
+    public Reservation fee(Money fee) {
+        this.fee = fee;
+        return this;
+    }
+
+    /**
      * The fee if the guest or partner cancelled it now. It can exceed {@code paid}: then the saved card is charged the
      * rest.
      */
@@ -356,7 +371,7 @@ public final class Reservation {
     }
 
     /**
-     * The guest's record at the property, once the reservation is confirmed. Only for its staff with
+     * The guest's record at the hotel, once the reservation is confirmed. Only for its staff with
      * {@code reservations:read}.
      */
     public String guestId() {
@@ -523,19 +538,6 @@ public final class Reservation {
     /** Sets {@link #payoutDue()}. */
     public Reservation payoutDue(Money payoutDue) {
         this.payoutDue = payoutDue;
-        return this;
-    }
-
-    /**
-     * The fee of a cancellation, a no-show or an early departure.
-     */
-    public Money penalty() {
-        return penalty;
-    }
-
-    /** Sets {@link #penalty()}. */
-    public Reservation penalty(Money penalty) {
-        this.penalty = penalty;
         return this;
     }
 
@@ -732,6 +734,19 @@ public final class Reservation {
     /** Sets {@link #taxesAtHotel()}. */
     public Reservation taxesAtHotel(List<TaxAtHotel> taxesAtHotel) {
         this.taxesAtHotel = taxesAtHotel;
+        return this;
+    }
+
+    /**
+     * Whether it was made with a test bank, or at a demo hotel.
+     */
+    public boolean test() {
+        return test;
+    }
+
+    /** Sets {@link #test()}. */
+    public Reservation test(boolean test) {
+        this.test = test;
         return this;
     }
 

@@ -7,15 +7,29 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How to change a stay.
  */
 public final class ReservationChange {
+    @JsonProperty("fee") private Money fee;
+
     @JsonProperty("keep_price") private Boolean keepPrice;
 
     @JsonProperty("offer") private String offer;
 
-    @JsonProperty("penalty") private Money penalty;
+    /**
+     * The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+     * default keeps nothing.
+     */
+    public Money fee() {
+        return fee;
+    }
+
+    /** Sets {@link #fee()}. */
+    public ReservationChange fee(Money fee) {
+        this.fee = fee;
+        return this;
+    }
 
     /**
-     * Only for the hotel, in place of {@code penalty}: the guest pays the old price, and a fee or a discount makes up for
-     * the difference. Tourist taxes follow the new stay. It needs {@code refunds:write}.
+     * Only for the hotel, in place of {@code fee}: the guest pays the old price, and a fee or a discount makes up for the
+     * difference. Tourist taxes follow the new stay. It needs {@code refunds:write}.
      */
     public Boolean keepPrice() {
         return keepPrice;
@@ -37,20 +51,6 @@ public final class ReservationChange {
     /** Sets {@link #offer()}. */
     public ReservationChange offer(String offer) {
         this.offer = offer;
-        return this;
-    }
-
-    /**
-     * The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
-     * default keeps nothing.
-     */
-    public Money penalty() {
-        return penalty;
-    }
-
-    /** Sets {@link #penalty()}. */
-    public ReservationChange penalty(Money penalty) {
-        this.penalty = penalty;
         return this;
     }
 }

@@ -53,7 +53,7 @@ public final class ReservationCreate {
     }
 
     /**
-     * The guest of a reservation.
+     * The guest of a new reservation.
      */
     public Guest guest() {
         return guest;
@@ -79,7 +79,7 @@ public final class ReservationCreate {
     }
 
     /**
-     * The sealed offer. Required without {@code stays}.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers{@code  without }reservation_id{@code . Required without }stays`.
      */
     public String offer() {
         return offer;
@@ -131,7 +131,7 @@ public final class ReservationCreate {
     }
 
     /**
-     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     public List<StayCreate> stays() {
         return stays;

@@ -104,7 +104,9 @@ public final class ReservationImport {
     }
 
     /**
-     * The meaning of rows with the same number, dates and room type.
+     * The meaning of rows with the same number, dates and room type. {@code rooms}: each is a room. The others make one
+     * stay of them: {@code instalments} adds their prices and payments, {@code payments} adds only their payments, and {@code copies}
+     * adds nothing.
      */
     public RepeatedRows repeatedRows() {
         return repeatedRows;

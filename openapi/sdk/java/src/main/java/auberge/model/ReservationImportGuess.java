@@ -10,7 +10,7 @@ import java.util.List;
 public final class ReservationImportGuess {
     @JsonProperty("detail") private String detail;
 
-    @JsonProperty("lines") private List<Long> lines;
+    @JsonProperty("line_numbers") private List<Long> lineNumbers;
 
     /**
      * The assumption, as a sentence.
@@ -28,13 +28,13 @@ public final class ReservationImportGuess {
     /**
      * The lines of the file that it is about; empty for all.
      */
-    public List<Long> lines() {
-        return lines;
+    public List<Long> lineNumbers() {
+        return lineNumbers;
     }
 
-    /** Sets {@link #lines()}. */
-    public ReservationImportGuess lines(List<Long> lines) {
-        this.lines = lines;
+    /** Sets {@link #lineNumbers()}. */
+    public ReservationImportGuess lineNumbers(List<Long> lineNumbers) {
+        this.lineNumbers = lineNumbers;
         return this;
     }
 }

@@ -90,7 +90,7 @@ public final class ReservationImportResult {
     }
 
     /**
-     * The number of reservations that the property has already.
+     * The number of reservations that the hotel has already.
      */
     public int unchanged() {
         return unchanged;

@@ -16,11 +16,11 @@ public final class ReservationPayment {
 
     @JsonProperty("due") private PaymentDue due;
 
+    @JsonProperty("due_now") private Money dueNow;
+
     @JsonProperty("later") private List<ScheduledCharge> later;
 
-    @JsonProperty("now") private Money now;
-
-    @JsonProperty("request") private PaymentRequest request;
+    @JsonProperty("open_request") private PaymentRequest openRequest;
 
     @JsonProperty("url") private String url;
 
@@ -53,7 +53,7 @@ public final class ReservationPayment {
 
     /**
      * Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
-     * part of {@code now}.
+     * part of {@code due_now}.
      */
     public UnpaidDeposit deposit() {
         return deposit;
@@ -80,6 +80,19 @@ public final class ReservationPayment {
     }
 
     /**
+     * The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+     */
+    public Money dueNow() {
+        return dueNow;
+    }
+
+    /** Sets {@link #dueNow()}. */
+    public ReservationPayment dueNow(Money dueNow) {
+        this.dueNow = dueNow;
+        return this;
+    }
+
+    /**
      * The later charges of the saved card. Omitted if there are none.
      */
     public List<ScheduledCharge> later() {
@@ -93,28 +106,15 @@ public final class ReservationPayment {
     }
 
     /**
-     * The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
-     */
-    public Money now() {
-        return now;
-    }
-
-    /** Sets {@link #now()}. */
-    public ReservationPayment now(Money now) {
-        this.now = now;
-        return this;
-    }
-
-    /**
      * Present while a payment link that the guest was mailed is unpaid.
      */
-    public PaymentRequest request() {
-        return request;
+    public PaymentRequest openRequest() {
+        return openRequest;
     }
 
-    /** Sets {@link #request()}. */
-    public ReservationPayment request(PaymentRequest request) {
-        this.request = request;
+    /** Sets {@link #openRequest()}. */
+    public ReservationPayment openRequest(PaymentRequest openRequest) {
+        this.openRequest = openRequest;
         return this;
     }
 

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+ * A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor
  * units.
  */
 public final class ReservationRecord {

@@ -7,22 +7,37 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The state of the refunds.
  */
 public final class ReservationRefund {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("status") private String status;
 
     @JsonProperty("total") private Money total;
 
     /**
-     * The sum of the refunds with this {@code status}.
+     * The sum of the refunds with this {@code status}, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public ReservationRefund amount(Money amount) {
+    public ReservationRefund amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public ReservationRefund currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

@@ -84,7 +84,7 @@ public final class ReservationStay {
     }
 
     /**
-     * The record of {@code guest_name} at the property, like {@code guest_id} of the reservation.
+     * The record of {@code guest_name} at the hotel, like {@code guest_id} of the reservation.
      */
     public String guestId() {
         return guestId;
@@ -110,7 +110,7 @@ public final class ReservationStay {
     }
 
     /**
-     * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+     * {@code sty_…}. A change keeps the ids of the rooms that it keeps.
      */
     public String id() {
         return id;

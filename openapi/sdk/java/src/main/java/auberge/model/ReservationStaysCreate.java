@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The rooms to add.
+ * The rooms to book.
  */
 public final class ReservationStaysCreate {
     @JsonProperty("offer") private String offer;
@@ -13,7 +13,7 @@ public final class ReservationStaysCreate {
     @JsonProperty("stays") private List<StayCreate> stays;
 
     /**
-     * A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers{@code  without }reservation_id`.
+     * A sealed offer, from `GET /v1/hotels/{hotel_id}/offers{@code  without }reservation_id{@code . Required without }stays`.
      */
     public String offer() {
         return offer;
@@ -26,7 +26,7 @@ public final class ReservationStaysCreate {
     }
 
     /**
-     * In place of {@code offer}: up to ten offers, each with the name of its guest.
+     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are booked, or none.
      */
     public List<StayCreate> stays() {
         return stays;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes to a reservation. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  */
 public final class ReservationUpdate {
     @JsonProperty("arrival_time") private Optional<String> arrivalTime;

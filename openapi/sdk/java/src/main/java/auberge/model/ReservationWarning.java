@@ -1,33 +1,24 @@
 // Generated from the OpenAPI document by `make generate`. Do not edit.
 package auberge.model;
 
-import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * A circumstance that did not prevent a request.
  */
-public enum ReservationWarning {
-    NO_ROOM("no_room"),
-    ROOM_OCCUPIED("room_occupied"),
-    ROOM_DIRTY("room_dirty"),
-    OPEN_BALANCE("open_balance"),
-    OVERBOOKED("overbooked"),
-    OLD_REVISION("old_revision"),
-    NOT_APPLIED("not_applied"),
-    /** A value that this version of the package does not know. */
-    @JsonEnumDefaultValue UNKNOWN("unknown");
+public final class ReservationWarning {
+    @JsonProperty("code") private ReservationWarningCode code;
 
-    private final String value;
-
-    ReservationWarning(String value) {
-        this.value = value;
+    /**
+     * Its kind.
+     */
+    public ReservationWarningCode code() {
+        return code;
     }
 
-    /** Returns the value as it is sent. */
-    @JsonValue
-    @Override
-    public String toString() {
-        return value;
+    /** Sets {@link #code()}. */
+    public ReservationWarning code(ReservationWarningCode code) {
+        this.code = code;
+        return this;
     }
 }

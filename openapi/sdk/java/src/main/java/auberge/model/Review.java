@@ -19,9 +19,9 @@ public final class Review {
 
     @JsonProperty("id") private String id;
 
-    @JsonProperty("rating") private int rating;
-
     @JsonProperty("rejected_because") private String rejectedBecause;
+
+    @JsonProperty("score") private int score;
 
     @JsonProperty("status") private ReviewStatus status;
 
@@ -99,19 +99,6 @@ public final class Review {
     }
 
     /**
-     * How the guest rates the stay, from 1 to 10.
-     */
-    public int rating() {
-        return rating;
-    }
-
-    /** Sets {@link #rating()}. */
-    public Review rating(int rating) {
-        this.rating = rating;
-        return this;
-    }
-
-    /**
      * Why it is not published. Only for rejected reviews.
      */
     public String rejectedBecause() {
@@ -121,6 +108,19 @@ public final class Review {
     /** Sets {@link #rejectedBecause()}. */
     public Review rejectedBecause(String rejectedBecause) {
         this.rejectedBecause = rejectedBecause;
+        return this;
+    }
+
+    /**
+     * How the guest rates the stay, from 1 to 10.
+     */
+    public int score() {
+        return score;
+    }
+
+    /** Sets {@link #score()}. */
+    public Review score(int score) {
+        this.score = score;
         return this;
     }
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ReviewCreate {
     @JsonProperty("author") private String author;
 
-    @JsonProperty("rating") private int rating;
+    @JsonProperty("score") private int score;
 
     @JsonProperty("text") private String text;
 
@@ -31,18 +31,18 @@ public final class ReviewCreate {
     /**
      * How the guest rates the stay, from 1 to 10.
      */
-    public int rating() {
-        return rating;
+    public int score() {
+        return score;
     }
 
-    /** Sets {@link #rating()}. */
-    public ReviewCreate rating(int rating) {
-        this.rating = rating;
+    /** Sets {@link #score()}. */
+    public ReviewCreate score(int score) {
+        this.score = score;
         return this;
     }
 
     /**
-     * The text.
+     * Plain text, unless the guest only rates the stay.
      */
     public String text() {
         return text;
@@ -55,7 +55,7 @@ public final class ReviewCreate {
     }
 
     /**
-     * The title.
+     * The title, if there is one.
      */
     public String title() {
         return title;

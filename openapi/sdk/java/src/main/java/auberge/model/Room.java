@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A numbered room on the property's business date.
+ * A numbered room on the hotel's business date.
  */
 public final class Room {
     @JsonProperty("arrival") private boolean arrival;

@@ -12,7 +12,7 @@ public final class RoomCreate {
     @JsonProperty("room_type_id") private String roomTypeId;
 
     /**
-     * As on the door. Unique in the property.
+     * As on the door. Unique in the hotel.
      */
     public String number() {
         return number;

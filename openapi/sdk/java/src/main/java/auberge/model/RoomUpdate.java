@@ -12,7 +12,7 @@ public final class RoomUpdate {
     @JsonProperty("room_type_id") private String roomTypeId;
 
     /**
-     * As on the door. Unique in the property.
+     * As on the door. Unique in the hotel.
      */
     public RoomUpdate number(String number) {
         this.number = number;

@@ -18,13 +18,13 @@ public final class Sale {
 
     @JsonProperty("lines") private List<SaleLine> lines;
 
-    @JsonProperty("method") private String method;
-
-    @JsonProperty("number") private int number;
-
     @JsonProperty("paid") private Money paid;
 
+    @JsonProperty("payment_method") private String paymentMethod;
+
     @JsonProperty("reversal") private SaleReversal reversal;
+
+    @JsonProperty("sale_number") private int saleNumber;
 
     @JsonProperty("taxes") private List<FolioTax> taxes;
 
@@ -85,32 +85,6 @@ public final class Sale {
     }
 
     /**
-     * The code of its payment method.
-     */
-    public String method() {
-        return method;
-    }
-
-    /** Sets {@link #method()}. */
-    public Sale method(String method) {
-        this.method = method;
-        return this;
-    }
-
-    /**
-     * From 1, without gaps.
-     */
-    public int number() {
-        return number;
-    }
-
-    /** Sets {@link #number()}. */
-    public Sale number(int number) {
-        this.number = number;
-        return this;
-    }
-
-    /**
      * The money that was taken. It differs from {@code total} if cash was rounded.
      */
     public Money paid() {
@@ -124,6 +98,19 @@ public final class Sale {
     }
 
     /**
+     * The code of its payment method.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public Sale paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
+        return this;
+    }
+
+    /**
      * Present once it is reversed.
      */
     public SaleReversal reversal() {
@@ -133,6 +120,19 @@ public final class Sale {
     /** Sets {@link #reversal()}. */
     public Sale reversal(SaleReversal reversal) {
         this.reversal = reversal;
+        return this;
+    }
+
+    /**
+     * From 1, without gaps.
+     */
+    public int saleNumber() {
+        return saleNumber;
+    }
+
+    /** Sets {@link #saleNumber()}. */
+    public Sale saleNumber(int saleNumber) {
+        this.saleNumber = saleNumber;
         return this;
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 public final class SaleCreate {
     @JsonProperty("lines") private List<SaleLineCreate> lines;
 
-    @JsonProperty("method") private String method;
+    @JsonProperty("payment_method") private String paymentMethod;
 
     /**
      * The items that are sold.
@@ -26,15 +26,15 @@ public final class SaleCreate {
     }
 
     /**
-     * {@code cash}, {@code card_terminal}, {@code bank_transfer}, or the {@code id} of one of the property's {@code payment_methods}.
+     * {@code cash}, {@code card_terminal}, {@code bank_transfer}, or the {@code id} of one of the hotel's {@code payment_methods}.
      */
-    public String method() {
-        return method;
+    public String paymentMethod() {
+        return paymentMethod;
     }
 
-    /** Sets {@link #method()}. */
-    public SaleCreate method(String method) {
-        this.method = method;
+    /** Sets {@link #paymentMethod()}. */
+    public SaleCreate paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
         return this;
     }
 }

@@ -31,7 +31,7 @@ public final class SaleLineCreate {
     }
 
     /**
-     * One of the property's articles or extras, at its present price and with its tax.
+     * One of the hotel's articles or extras, at its present price and with its tax.
      */
     public String extraId() {
         return extraId;
@@ -57,7 +57,7 @@ public final class SaleLineCreate {
     }
 
     /**
-     * The rate of the tax in {@code unit_amount}: 0, or that of a VAT or sales tax in the property's {@code taxes}.
+     * The rate of the tax in {@code unit_amount}: 0, or that of a VAT or sales tax in the hotel's {@code taxes}.
      */
     public Double taxPercent() {
         return taxPercent;

@@ -8,19 +8,21 @@ import java.time.Instant;
  * A later charge of the saved card. Without a card, the guest is mailed a payment link then.
  */
 public final class ScheduledCharge {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("at") private Instant at;
 
+    @JsonProperty("currency") private String currency;
+
     /**
-     * An amount of money.
+     * The amount, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public ScheduledCharge amount(Money amount) {
+    public ScheduledCharge amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -35,6 +37,19 @@ public final class ScheduledCharge {
     /** Sets {@link #at()}. */
     public ScheduledCharge at(Instant at) {
         this.at = at;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public ScheduledCharge currency(String currency) {
+        this.currency = currency;
         return this;
     }
 }

@@ -9,33 +9,33 @@ import java.util.List;
  * rate plan's amount, rounded half up to a minor unit. Prices in the calendar override it.
  */
 public final class SeasonFactors {
-    @JsonProperty("months") private List<Integer> months;
+    @JsonProperty("month_factors") private List<Integer> monthFactors;
 
-    @JsonProperty("weekdays") private List<Integer> weekdays;
+    @JsonProperty("weekday_factors") private List<Integer> weekdayFactors;
 
     /**
      * From January.
      */
-    public List<Integer> months() {
-        return months;
+    public List<Integer> monthFactors() {
+        return monthFactors;
     }
 
-    /** Sets {@link #months()}. */
-    public SeasonFactors months(List<Integer> months) {
-        this.months = months;
+    /** Sets {@link #monthFactors()}. */
+    public SeasonFactors monthFactors(List<Integer> monthFactors) {
+        this.monthFactors = monthFactors;
         return this;
     }
 
     /**
      * From Monday.
      */
-    public List<Integer> weekdays() {
-        return weekdays;
+    public List<Integer> weekdayFactors() {
+        return weekdayFactors;
     }
 
-    /** Sets {@link #weekdays()}. */
-    public SeasonFactors weekdays(List<Integer> weekdays) {
-        this.weekdays = weekdays;
+    /** Sets {@link #weekdayFactors()}. */
+    public SeasonFactors weekdayFactors(List<Integer> weekdayFactors) {
+        this.weekdayFactors = weekdayFactors;
         return this;
     }
 }

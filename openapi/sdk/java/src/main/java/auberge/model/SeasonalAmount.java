@@ -11,7 +11,7 @@ import java.util.List;
 public final class SeasonalAmount {
     @JsonProperty("amount") private long amount;
 
-    @JsonProperty("season") private String season;
+    @JsonProperty("season_name") private String seasonName;
 
     @JsonProperty("valid_from") private LocalDate validFrom;
 
@@ -33,15 +33,15 @@ public final class SeasonalAmount {
     }
 
     /**
-     * The name of one of the property's {@code seasons}, in place of dates and weekdays.
+     * The name of one of the hotel's {@code seasons}, in place of dates and weekdays.
      */
-    public String season() {
-        return season;
+    public String seasonName() {
+        return seasonName;
     }
 
-    /** Sets {@link #season()}. */
-    public SeasonalAmount season(String season) {
-        this.season = season;
+    /** Sets {@link #seasonName()}. */
+    public SeasonalAmount seasonName(String seasonName) {
+        this.seasonName = seasonName;
         return this;
     }
 

@@ -10,13 +10,15 @@ import java.time.Instant;
 public final class SecurityEntry {
     @JsonProperty("actor") private String actor;
 
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("backup_id") private String backupId;
 
     @JsonProperty("client_id") private String clientId;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("from_release") private String fromRelease;
 
@@ -56,14 +58,14 @@ public final class SecurityEntry {
     }
 
     /**
-     * The amount that was charged, given back, paid out or taken off a price
+     * The amount that was charged, given back, paid out or taken off a price, in minor units
      */
-    public Money amount() {
+    public Long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public SecurityEntry amount(Money amount) {
+    public SecurityEntry amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -104,6 +106,19 @@ public final class SecurityEntry {
     /** Sets {@link #createdAt()}. */
     public SecurityEntry createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The currency of {@code amount} (ISO 4217)
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public SecurityEntry currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

@@ -12,7 +12,7 @@ public final class ServiceSettings {
 
     @JsonProperty("only_on") private List<String> onlyOn;
 
-    @JsonProperty("replicas") private int replicas;
+    @JsonProperty("replica_count") private int replicaCount;
 
     @JsonProperty("service") private String service;
 
@@ -47,13 +47,13 @@ public final class ServiceSettings {
     /**
      * Replicas of each of its groups, if there are enough nodes
      */
-    public int replicas() {
-        return replicas;
+    public int replicaCount() {
+        return replicaCount;
     }
 
-    /** Sets {@link #replicas()}. */
-    public ServiceSettings replicas(int replicas) {
-        this.replicas = replicas;
+    /** Sets {@link #replicaCount()}. */
+    public ServiceSettings replicaCount(int replicaCount) {
+        this.replicaCount = replicaCount;
         return this;
     }
 

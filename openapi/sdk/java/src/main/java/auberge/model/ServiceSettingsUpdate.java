@@ -12,7 +12,7 @@ public final class ServiceSettingsUpdate {
 
     @JsonProperty("only_on") private List<String> onlyOn;
 
-    @JsonProperty("replicas") private Integer replicas;
+    @JsonProperty("replica_count") private Integer replicaCount;
 
     @JsonProperty("service") private String service;
 
@@ -37,8 +37,8 @@ public final class ServiceSettingsUpdate {
     /**
      * Replicas of each of its groups: 1, 3, 5 or 7
      */
-    public ServiceSettingsUpdate replicas(int replicas) {
-        this.replicas = replicas;
+    public ServiceSettingsUpdate replicaCount(int replicaCount) {
+        this.replicaCount = replicaCount;
         return this;
     }
 

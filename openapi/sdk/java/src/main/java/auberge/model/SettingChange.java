@@ -7,22 +7,35 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A setting that changes.
  */
 public final class SettingChange {
-    @JsonProperty("from") private String from;
+    @JsonProperty("new_value") private String newValue;
+
+    @JsonProperty("old_value") private String oldValue;
 
     @JsonProperty("setting") private String setting;
 
-    @JsonProperty("to") private String to;
+    /**
+     * The new value
+     */
+    public String newValue() {
+        return newValue;
+    }
+
+    /** Sets {@link #newValue()}. */
+    public SettingChange newValue(String newValue) {
+        this.newValue = newValue;
+        return this;
+    }
 
     /**
      * The old value
      */
-    public String from() {
-        return from;
+    public String oldValue() {
+        return oldValue;
     }
 
-    /** Sets {@link #from()}. */
-    public SettingChange from(String from) {
-        this.from = from;
+    /** Sets {@link #oldValue()}. */
+    public SettingChange oldValue(String oldValue) {
+        this.oldValue = oldValue;
         return this;
     }
 
@@ -36,19 +49,6 @@ public final class SettingChange {
     /** Sets {@link #setting()}. */
     public SettingChange setting(String setting) {
         this.setting = setting;
-        return this;
-    }
-
-    /**
-     * The new value
-     */
-    public String to() {
-        return to;
-    }
-
-    /** Sets {@link #to()}. */
-    public SettingChange to(String to) {
-        this.to = to;
         return this;
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The staff of a property.
+ * The staff of a hotel.
  */
 public final class Staff {
     @JsonProperty("invitations") private List<Invitation> invitations;
@@ -28,7 +28,7 @@ public final class Staff {
     }
 
     /**
-     * By name, without administrators and the staff of all properties
+     * By name, without administrators and the staff of all hotels
      */
     public List<StaffMember> members() {
         return members;

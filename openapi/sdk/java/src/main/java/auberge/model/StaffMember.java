@@ -31,7 +31,7 @@ public final class StaffMember {
     }
 
     /**
-     * The name that the property keeps
+     * The name that the hotel keeps
      */
     public String name() {
         return name;

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The name that a property keeps for a colleague.
+ * The name that a hotel keeps for a colleague.
  */
 public final class StaffName {
     @JsonProperty("name") private String name;

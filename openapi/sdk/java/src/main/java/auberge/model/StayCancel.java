@@ -7,19 +7,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How to cancel one room.
  */
 public final class StayCancel {
-    @JsonProperty("penalty") private Money penalty;
+    @JsonProperty("fee") private Money fee;
 
     /**
      * The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
      * partners pay the fee that the room's policy sets.
      */
-    public Money penalty() {
-        return penalty;
+    public Money fee() {
+        return fee;
     }
 
-    /** Sets {@link #penalty()}. */
-    public StayCancel penalty(Money penalty) {
-        this.penalty = penalty;
+    /** Sets {@link #fee()}. */
+    public StayCancel fee(Money fee) {
+        this.fee = fee;
         return this;
     }
 }

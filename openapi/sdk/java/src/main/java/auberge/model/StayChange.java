@@ -17,13 +17,13 @@ public final class StayChange {
 
     @JsonProperty("due_at_hotel") private Money dueAtHotel;
 
+    @JsonProperty("fee") private Money fee;
+
     @JsonProperty("guests") private int guests;
 
     @JsonProperty("hold_expires_at") private Instant holdExpiresAt;
 
     @JsonProperty("payable") private Money payable;
-
-    @JsonProperty("penalty") private Money penalty;
 
     @JsonProperty("rate_plan_name") private String ratePlanName;
 
@@ -92,6 +92,19 @@ public final class StayChange {
     }
 
     /**
+     * The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+     */
+    public Money fee() {
+        return fee;
+    }
+
+    /** Sets {@link #fee()}. */
+    public StayChange fee(Money fee) {
+        this.fee = fee;
+        return this;
+    }
+
+    /**
      * The number of guests.
      */
     public int guests() {
@@ -128,19 +141,6 @@ public final class StayChange {
     /** Sets {@link #payable()}. */
     public StayChange payable(Money payable) {
         this.payable = payable;
-        return this;
-    }
-
-    /**
-     * The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
-     */
-    public Money penalty() {
-        return penalty;
-    }
-
-    /** Sets {@link #penalty()}. */
-    public StayChange penalty(Money penalty) {
-        this.penalty = penalty;
         return this;
     }
 

@@ -2,20 +2,21 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
 
 /**
  * A change to one room.
  */
 public final class StayUpdate {
-    @JsonProperty("guest_name") private String guestName;
+    @JsonProperty("guest_name") private Optional<String> guestName;
 
     @JsonProperty("id") private String id;
 
     /**
-     * Who sleeps there. Without it, the name is removed.
+     * Who sleeps there; null removes the name.
      */
     public StayUpdate guestName(String guestName) {
-        this.guestName = guestName;
+        this.guestName = Optional.ofNullable(guestName);
         return this;
     }
 

@@ -10,11 +10,11 @@ import java.time.Instant;
 public final class StripeAccount {
     @JsonProperty("ended_at") private Instant endedAt;
 
+    @JsonProperty("error") private String error;
+
     @JsonProperty("has_webhook_secret") private boolean hasWebhookSecret;
 
     @JsonProperty("id") private String id;
-
-    @JsonProperty("problem") private String problem;
 
     @JsonProperty("publishable_key") private String publishableKey;
 
@@ -32,6 +32,19 @@ public final class StripeAccount {
     /** Sets {@link #endedAt()}. */
     public StripeAccount endedAt(Instant endedAt) {
         this.endedAt = endedAt;
+        return this;
+    }
+
+    /**
+     * Why the last comparison failed, if it did. After a 401, the account needs new keys.
+     */
+    public String error() {
+        return error;
+    }
+
+    /** Sets {@link #error()}. */
+    public StripeAccount error(String error) {
+        this.error = error;
         return this;
     }
 
@@ -58,19 +71,6 @@ public final class StripeAccount {
     /** Sets {@link #id()}. */
     public StripeAccount id(String id) {
         this.id = id;
-        return this;
-    }
-
-    /**
-     * Why the last comparison failed, if it did. After a 401, the account needs new keys.
-     */
-    public String problem() {
-        return problem;
-    }
-
-    /** Sets {@link #problem()}. */
-    public StripeAccount problem(String problem) {
-        this.problem = problem;
         return this;
     }
 

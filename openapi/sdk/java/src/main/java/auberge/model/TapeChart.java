@@ -5,14 +5,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The rooms of a property, and their stays.
+ * The rooms of a hotel, and their stays.
  */
 public final class TapeChart {
     @JsonProperty("bars") private List<TapeChartBar> bars;
 
     @JsonProperty("closures") private List<Closure> closures;
 
-    @JsonProperty("rooms") private List<Room> rooms;
+    @JsonProperty("numbered_rooms") private List<Room> numberedRooms;
 
     /**
      * By their first night.
@@ -43,13 +43,13 @@ public final class TapeChart {
     /**
      * By number.
      */
-    public List<Room> rooms() {
-        return rooms;
+    public List<Room> numberedRooms() {
+        return numberedRooms;
     }
 
-    /** Sets {@link #rooms()}. */
-    public TapeChart rooms(List<Room> rooms) {
-        this.rooms = rooms;
+    /** Sets {@link #numberedRooms()}. */
+    public TapeChart numberedRooms(List<Room> numberedRooms) {
+        this.numberedRooms = numberedRooms;
         return this;
     }
 }

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The progress of the latest change of a property's taxes.
+ * The progress of the latest change of a hotel's taxes.
  */
 public final class TaxChange {
     @JsonProperty("changed_count") private int changedCount;

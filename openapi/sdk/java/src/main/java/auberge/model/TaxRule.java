@@ -54,9 +54,8 @@ public final class TaxRule {
     }
 
     /**
-     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-     * new name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the
-     * name.
+     * Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+     * name or rate. Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
      */
     public String id() {
         return id;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * The clock of a property for tests. It goes on at the normal pace, and can be advanced.
+ * The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
  */
 public final class TestClock {
     @JsonProperty("created_at") private Instant createdAt;
@@ -28,7 +28,7 @@ public final class TestClock {
     }
 
     /**
-     * The property.
+     * The hotel.
      */
     public String hotelId() {
         return hotelId;
@@ -41,7 +41,7 @@ public final class TestClock {
     }
 
     /**
-     * The time at the property.
+     * The time at the hotel.
      */
     public Instant now() {
         return now;

@@ -13,7 +13,7 @@ public final class TestClockCreate {
     @JsonProperty("now") private Instant now;
 
     /**
-     * The property.
+     * The hotel.
      */
     public String hotelId() {
         return hotelId;

@@ -64,8 +64,8 @@ public final class TouristTax {
     }
 
     /**
-     * Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a
-     * new name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+     * Unique among the hotel's taxes, and part of the name of its account in the journal. Send it again with a new
+     * name. Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
      */
     public String id() {
         return id;

@@ -7,20 +7,35 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
  */
 public final class UnexplainedRefund {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("payment_id") private String paymentId;
 
     /**
-     * The part.
+     * The part, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public UnexplainedRefund amount(Money amount) {
+    public UnexplainedRefund amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public UnexplainedRefund currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

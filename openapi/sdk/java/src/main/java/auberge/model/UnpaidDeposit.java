@@ -10,9 +10,11 @@ import java.time.LocalDate;
 public final class UnpaidDeposit {
     @JsonProperty("account_holder") private String accountHolder;
 
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("bic") private String bic;
+
+    @JsonProperty("currency") private String currency;
 
     @JsonProperty("due_on") private LocalDate dueOn;
 
@@ -34,14 +36,14 @@ public final class UnpaidDeposit {
     }
 
     /**
-     * The part that is still unpaid.
+     * The part that is still unpaid, in minor units.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public UnpaidDeposit amount(Money amount) {
+    public UnpaidDeposit amount(long amount) {
         this.amount = amount;
         return this;
     }
@@ -56,6 +58,19 @@ public final class UnpaidDeposit {
     /** Sets {@link #bic()}. */
     public UnpaidDeposit bic(String bic) {
         this.bic = bic;
+        return this;
+    }
+
+    /**
+     * The currency code (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public UnpaidDeposit currency(String currency) {
+        this.currency = currency;
         return this;
     }
 

@@ -17,7 +17,7 @@ public final class User {
 
     @JsonProperty("email_verified") private boolean emailVerified;
 
-    @JsonProperty("hotels") private List<String> hotels;
+    @JsonProperty("hotel_ids") private List<String> hotelIds;
 
     @JsonProperty("id") private String id;
 
@@ -82,13 +82,13 @@ public final class User {
     /**
      * Hotels ({@code htl_…}) of which the user is staff, or only {@code *} for all hotels
      */
-    public List<String> hotels() {
-        return hotels;
+    public List<String> hotelIds() {
+        return hotelIds;
     }
 
-    /** Sets {@link #hotels()}. */
-    public User hotels(List<String> hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelIds()}. */
+    public User hotelIds(List<String> hotelIds) {
+        this.hotelIds = hotelIds;
         return this;
     }
 

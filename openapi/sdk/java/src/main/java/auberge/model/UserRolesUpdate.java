@@ -12,7 +12,7 @@ public final class UserRolesUpdate {
 
     @JsonProperty("email") private String email;
 
-    @JsonProperty("hotels") private List<String> hotels;
+    @JsonProperty("hotel_ids") private List<String> hotelIds;
 
     @JsonProperty("role") private StaffRole role;
 
@@ -35,8 +35,8 @@ public final class UserRolesUpdate {
     /**
      * All hotels ({@code htl_…}) of which the user is staff, or only {@code *} for a manager of all hotels
      */
-    public UserRolesUpdate hotels(List<String> hotels) {
-        this.hotels = hotels;
+    public UserRolesUpdate hotelIds(List<String> hotelIds) {
+        this.hotelIds = hotelIds;
         return this;
     }
 

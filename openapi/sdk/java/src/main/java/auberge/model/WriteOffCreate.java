@@ -4,10 +4,10 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A part of a guest's balance that the property gives up.
+ * A part of a guest's balance that the hotel gives up.
  */
 public final class WriteOffCreate {
-    @JsonProperty("amount") private Money amount;
+    @JsonProperty("amount") private long amount;
 
     @JsonProperty("kind") private WriteOffKind kind;
 
@@ -16,14 +16,15 @@ public final class WriteOffCreate {
     @JsonProperty("reason") private String reason;
 
     /**
-     * At most the amount that the payer owes. For {@code rounding} it can be a part of their credit instead.
+     * In minor units, and at most the amount that the payer owes. For {@code rounding} it can be a part of their credit
+     * instead.
      */
-    public Money amount() {
+    public long amount() {
         return amount;
     }
 
     /** Sets {@link #amount()}. */
-    public WriteOffCreate amount(Money amount) {
+    public WriteOffCreate amount(long amount) {
         this.amount = amount;
         return this;
     }

@@ -1,0 +1,70 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+
+/**
+ * Credit that the hotel has paid back to a company.
+ */
+public final class CompanyRefundCreate {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("payment_method") private String paymentMethod;
+
+    @JsonProperty("reference") private String reference;
+
+    @JsonProperty("value_date") private LocalDate valueDate;
+
+    /**
+     * In minor units of the hotel's currency.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public CompanyRefundCreate amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * {@code bank_transfer}, {@code cash}, {@code card_terminal}, or the id of one of the hotel's {@code payment_methods}.
+     */
+    public String paymentMethod() {
+        return paymentMethod;
+    }
+
+    /** Sets {@link #paymentMethod()}. */
+    public CompanyRefundCreate paymentMethod(String paymentMethod) {
+        this.paymentMethod = paymentMethod;
+        return this;
+    }
+
+    /**
+     * The text of the transfer.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public CompanyRefundCreate reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The day on which the money moved, today at the latest. The entry is posted today all the same.
+     */
+    public LocalDate valueDate() {
+        return valueDate;
+    }
+
+    /** Sets {@link #valueDate()}. */
+    public CompanyRefundCreate valueDate(LocalDate valueDate) {
+        this.valueDate = valueDate;
+        return this;
+    }
+}

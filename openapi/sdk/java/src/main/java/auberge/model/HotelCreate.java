@@ -1,0 +1,773 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * A hotel, with the members of an import line.
+ */
+public final class HotelCreate {
+    @JsonProperty("absorbs_tax_changes") private Boolean absorbsTaxChanges;
+
+    @JsonProperty("accounting") private Accounting accounting;
+
+    @JsonProperty("acknowledged_uncertified") private List<FiscalFeature> acknowledgedUncertified;
+
+    @JsonProperty("active") private Boolean active;
+
+    @JsonProperty("address") private String address;
+
+    @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("approximate_position") private Boolean approximatePosition;
+
+    @JsonProperty("articles") private List<ArticleCreate> articles;
+
+    @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
+
+    @JsonProperty("card_incidentals_max_amount") private Long cardIncidentalsMaxAmount;
+
+    @JsonProperty("cash_payments") private CashPayments cashPayments;
+
+    @JsonProperty("cash_step_amount") private Long cashStepAmount;
+
+    @JsonProperty("check_in_time") private String checkInTime;
+
+    @JsonProperty("check_out_time") private String checkOutTime;
+
+    @JsonProperty("city") private String city;
+
+    @JsonProperty("colour") private String colour;
+
+    @JsonProperty("country") private String country;
+
+    @JsonProperty("currency") private String currency;
+
+    @JsonProperty("day_end_time") private String dayEndTime;
+
+    @JsonProperty("description") private String description;
+
+    @JsonProperty("email") private String email;
+
+    @JsonProperty("emergency_list_time") private String emergencyListTime;
+
+    @JsonProperty("extras") private List<ExtraCreate> extras;
+
+    @JsonProperty("guest_register") private RegisterSettings guestRegister;
+
+    @JsonProperty("invoicing") private Invoicing invoicing;
+
+    @JsonProperty("language") private String language;
+
+    @JsonProperty("latitude") private double latitude;
+
+    @JsonProperty("longitude") private double longitude;
+
+    @JsonProperty("mail_texts") private List<MailTexts> mailTexts;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("payment_methods") private List<NamedMethod> paymentMethods;
+
+    @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
+
+    @JsonProperty("phone") private String phone;
+
+    @JsonProperty("photos") private List<String> photos;
+
+    @JsonProperty("postcode") private String postcode;
+
+    @JsonProperty("promotions") private List<Promotion> promotions;
+
+    @JsonProperty("rating") private Double rating;
+
+    @JsonProperty("reference") private String reference;
+
+    @JsonProperty("region") private String region;
+
+    @JsonProperty("room_types") private List<HotelRoomTypeCreate> roomTypes;
+
+    @JsonProperty("seasons") private List<Season> seasons;
+
+    @JsonProperty("stars") private Integer stars;
+
+    @JsonProperty("taxes") private List<TaxRule> taxes;
+
+    @JsonProperty("time_zone") private String timeZone;
+
+    @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("transfer_days") private Integer transferDays;
+
+    @JsonProperty("translations") private List<Translation> translations;
+
+    @JsonProperty("vat_id") private String vatId;
+
+    @JsonProperty("vat_on_fees") private Boolean vatOnFees;
+
+    /**
+     * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
+     * instead. An import that lacks it keeps the stored value.
+     */
+    public Boolean absorbsTaxChanges() {
+        return absorbsTaxChanges;
+    }
+
+    /** Sets {@link #absorbsTaxChanges()}. */
+    public HotelCreate absorbsTaxChanges(boolean absorbsTaxChanges) {
+        this.absorbsTaxChanges = absorbsTaxChanges;
+        return this;
+    }
+
+    /**
+     * The numbers of the journal's accounts, and the details for DATEV. An import that lacks it keeps the stored
+     * value.
+     */
+    public Accounting accounting() {
+        return accounting;
+    }
+
+    /** Sets {@link #accounting()}. */
+    public HotelCreate accounting(Accounting accounting) {
+        this.accounting = accounting;
+        return this;
+    }
+
+    /**
+     * The features that the hotel may use although its country requires a certified system, which Auberge is not. In
+     * such a country, {@code cash_payments} and {@code invoicing} are off without an entry, and turning them on is refused. With
+     * one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty. An
+     * import that lacks it keeps the stored value.
+     */
+    public List<FiscalFeature> acknowledgedUncertified() {
+        return acknowledgedUncertified;
+    }
+
+    /** Sets {@link #acknowledgedUncertified()}. */
+    public HotelCreate acknowledgedUncertified(List<FiscalFeature> acknowledgedUncertified) {
+        this.acknowledgedUncertified = acknowledgedUncertified;
+        return this;
+    }
+
+    /**
+     * Whether the hotel can be booked.
+     */
+    public Boolean active() {
+        return active;
+    }
+
+    /** Sets {@link #active()}. */
+    public HotelCreate active(boolean active) {
+        this.active = active;
+        return this;
+    }
+
+    /**
+     * Street and number, as far as known.
+     */
+    public String address() {
+        return address;
+    }
+
+    /** Sets {@link #address()}. */
+    public HotelCreate address(String address) {
+        this.address = address;
+        return this;
+    }
+
+    /**
+     * Identifiers such as {@code wifi} and {@code pool}, sorted.
+     */
+    public List<String> amenities() {
+        return amenities;
+    }
+
+    /** Sets {@link #amenities()}. */
+    public HotelCreate amenities(List<String> amenities) {
+        this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * Whether the coordinates are only those of a town nearby. Guests then see no pin and no distance. An import
+     * with other coordinates does not keep it. An import that lacks it keeps the stored value.
+     */
+    public Boolean approximatePosition() {
+        return approximatePosition;
+    }
+
+    /** Sets {@link #approximatePosition()}. */
+    public HotelCreate approximatePosition(boolean approximatePosition) {
+        this.approximatePosition = approximatePosition;
+        return this;
+    }
+
+    /**
+     * The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none. An
+     * import that lacks it keeps the stored value.
+     */
+    public List<ArticleCreate> articles() {
+        return articles;
+    }
+
+    /** Sets {@link #articles()}. */
+    public HotelCreate articles(List<ArticleCreate> articles) {
+        this.articles = articles;
+        return this;
+    }
+
+    /**
+     * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    public List<NamedCancellationRule> cancellationPolicies() {
+        return cancellationPolicies;
+    }
+
+    /** Sets {@link #cancellationPolicies()}. */
+    public HotelCreate cancellationPolicies(List<NamedCancellationRule> cancellationPolicies) {
+        this.cancellationPolicies = cancellationPolicies;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+     * nights. An import that lacks it keeps the stored value.
+     */
+    public Long cardIncidentalsMaxAmount() {
+        return cardIncidentalsMaxAmount;
+    }
+
+    /** Sets {@link #cardIncidentalsMaxAmount()}. */
+    public HotelCreate cardIncidentalsMaxAmount(long cardIncidentalsMaxAmount) {
+        this.cardIncidentalsMaxAmount = cardIncidentalsMaxAmount;
+        return this;
+    }
+
+    /**
+     * Whether staff can record payments in cash. It starts off in some countries: see {@code acknowledged_uncertified}. An
+     * import that lacks it keeps the stored value.
+     */
+    public CashPayments cashPayments() {
+        return cashPayments;
+    }
+
+    /** Sets {@link #cashPayments()}. */
+    public HotelCreate cashPayments(CashPayments cashPayments) {
+        this.cashPayments = cashPayments;
+        return this;
+    }
+
+    /**
+     * The step to which cash is rounded, in minor units: 5 for CHF 0.05. The difference is written off. Absent: cash
+     * is not rounded. An import that lacks it keeps the stored value.
+     */
+    public Long cashStepAmount() {
+        return cashStepAmount;
+    }
+
+    /** Sets {@link #cashStepAmount()}. */
+    public HotelCreate cashStepAmount(long cashStepAmount) {
+        this.cashStepAmount = cashStepAmount;
+        return this;
+    }
+
+    /**
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+     * recorded from it on. An import that lacks it keeps the stored value.
+     */
+    public String checkInTime() {
+        return checkInTime;
+    }
+
+    /** Sets {@link #checkInTime()}. */
+    public HotelCreate checkInTime(String checkInTime) {
+        this.checkInTime = checkInTime;
+        return this;
+    }
+
+    /**
+     * When check-out ends, in local time. An import that lacks it keeps the stored value.
+     */
+    public String checkOutTime() {
+        return checkOutTime;
+    }
+
+    /** Sets {@link #checkOutTime()}. */
+    public HotelCreate checkOutTime(String checkOutTime) {
+        this.checkOutTime = checkOutTime;
+        return this;
+    }
+
+    /**
+     * The name of the city, town or village. Any place is accepted.
+     */
+    public String city() {
+        return city;
+    }
+
+    /** Sets {@link #city()}. */
+    public HotelCreate city(String city) {
+        this.city = city;
+        return this;
+    }
+
+    /**
+     * The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
+     */
+    public String colour() {
+        return colour;
+    }
+
+    /** Sets {@link #colour()}. */
+    public HotelCreate colour(String colour) {
+        this.colour = colour;
+        return this;
+    }
+
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    public String country() {
+        return country;
+    }
+
+    /** Sets {@link #country()}. */
+    public HotelCreate country(String country) {
+        this.country = country;
+        return this;
+    }
+
+    /**
+     * The currency of all its prices (ISO 4217).
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public HotelCreate currency(String currency) {
+        this.currency = currency;
+        return this;
+    }
+
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+     * the day's actions. An import that lacks it keeps the stored value.
+     */
+    public String dayEndTime() {
+        return dayEndTime;
+    }
+
+    /** Sets {@link #dayEndTime()}. */
+    public HotelCreate dayEndTime(String dayEndTime) {
+        this.dayEndTime = dayEndTime;
+        return this;
+    }
+
+    /**
+     * Plain text.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public HotelCreate description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
+     * The address for mails to the hotel.
+     */
+    public String email() {
+        return email;
+    }
+
+    /** Sets {@link #email()}. */
+    public HotelCreate email(String email) {
+        this.email = email;
+        return this;
+    }
+
+    /**
+     * The local time at which the emergency list is mailed to {@code email} each day. Absent: it is not mailed. Setting
+     * it, or changing {@code email} while it is set, needs {@code reservations:read}. Only its staff is shown it. An import that
+     * lacks it keeps the stored value.
+     */
+    public String emergencyListTime() {
+        return emergencyListTime;
+    }
+
+    /** Sets {@link #emergencyListTime()}. */
+    public HotelCreate emergencyListTime(String emergencyListTime) {
+        this.emergencyListTime = emergencyListTime;
+        return this;
+    }
+
+    /**
+     * The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+     * stored value.
+     */
+    public List<ExtraCreate> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public HotelCreate extras(List<ExtraCreate> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The settings of the guest register. An import that lacks it keeps the stored value.
+     */
+    public RegisterSettings guestRegister() {
+        return guestRegister;
+    }
+
+    /** Sets {@link #guestRegister()}. */
+    public HotelCreate guestRegister(RegisterSettings guestRegister) {
+        this.guestRegister = guestRegister;
+        return this;
+    }
+
+    /**
+     * The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+     * value.
+     */
+    public Invoicing invoicing() {
+        return invoicing;
+    }
+
+    /** Sets {@link #invoicing()}. */
+    public HotelCreate invoicing(Invoicing invoicing) {
+        this.invoicing = invoicing;
+        return this;
+    }
+
+    /**
+     * The language of its own texts and of emails to it (such as {@code de} or {@code pt-PT}). Bookings by staff have it by
+     * default. An import that lacks it keeps the stored value.
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public HotelCreate language(String language) {
+        this.language = language;
+        return this;
+    }
+
+    /**
+     * Degrees north.
+     */
+    public double latitude() {
+        return latitude;
+    }
+
+    /** Sets {@link #latitude()}. */
+    public HotelCreate latitude(double latitude) {
+        this.latitude = latitude;
+        return this;
+    }
+
+    /**
+     * Degrees east.
+     */
+    public double longitude() {
+        return longitude;
+    }
+
+    /** Sets {@link #longitude()}. */
+    public HotelCreate longitude(double longitude) {
+        this.longitude = longitude;
+        return this;
+    }
+
+    /**
+     * Its own texts for emails to guests, by language. They can contain door codes, so only its staff is shown them.
+     * An import that lacks it keeps the stored value.
+     */
+    public List<MailTexts> mailTexts() {
+        return mailTexts;
+    }
+
+    /** Sets {@link #mailTexts()}. */
+    public HotelCreate mailTexts(List<MailTexts> mailTexts) {
+        this.mailTexts = mailTexts;
+        return this;
+    }
+
+    /**
+     * The name that guests see.
+     */
+    public String name() {
+        return name;
+    }
+
+    /** Sets {@link #name()}. */
+    public HotelCreate name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment methods that it takes beside {@code cash}, {@code card_terminal} and {@code bank_transfer}. Omitted if there are
+     * none. An import that lacks it keeps the stored value.
+     */
+    public List<NamedMethod> paymentMethods() {
+        return paymentMethods;
+    }
+
+    /** Sets {@link #paymentMethods()}. */
+    public HotelCreate paymentMethods(List<NamedMethod> paymentMethods) {
+        this.paymentMethods = paymentMethods;
+        return this;
+    }
+
+    /**
+     * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    public List<NamedPaymentRule> paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public HotelCreate paymentTerms(List<NamedPaymentRule> paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The phone number for guests, with country code. An import that lacks it keeps the stored value.
+     */
+    public String phone() {
+        return phone;
+    }
+
+    /** Sets {@link #phone()}. */
+    public HotelCreate phone(String phone) {
+        this.phone = phone;
+        return this;
+    }
+
+    /**
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
+     */
+    public List<String> photos() {
+        return photos;
+    }
+
+    /** Sets {@link #photos()}. */
+    public HotelCreate photos(List<String> photos) {
+        this.photos = photos;
+        return this;
+    }
+
+    /**
+     * The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
+     */
+    public String postcode() {
+        return postcode;
+    }
+
+    /** Sets {@link #postcode()}. */
+    public HotelCreate postcode(String postcode) {
+        this.postcode = postcode;
+        return this;
+    }
+
+    /**
+     * The promotion codes. Omitted if there are none, and without the scope {@code promotions:read}. An import that lacks
+     * it keeps the stored value.
+     */
+    public List<Promotion> promotions() {
+        return promotions;
+    }
+
+    /** Sets {@link #promotions()}. */
+    public HotelCreate promotions(List<Promotion> promotions) {
+        this.promotions = promotions;
+        return this;
+    }
+
+    /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    public Double rating() {
+        return rating;
+    }
+
+    /** Sets {@link #rating()}. */
+    public HotelCreate rating(double rating) {
+        this.rating = rating;
+        return this;
+    }
+
+    /**
+     * Your own reference of the hotel.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public HotelCreate reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The region or island, by which guests can search. An import with another city does not keep it. An import that
+     * lacks it keeps the stored value.
+     */
+    public String region() {
+        return region;
+    }
+
+    /** Sets {@link #region()}. */
+    public HotelCreate region(String region) {
+        this.region = region;
+        return this;
+    }
+
+    /**
+     * The room types.
+     */
+    public List<HotelRoomTypeCreate> roomTypes() {
+        return roomTypes;
+    }
+
+    /** Sets {@link #roomTypes()}. */
+    public HotelCreate roomTypes(List<HotelRoomTypeCreate> roomTypes) {
+        this.roomTypes = roomTypes;
+        return this;
+    }
+
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+     * import that lacks it keeps the stored value.
+     */
+    public List<Season> seasons() {
+        return seasons;
+    }
+
+    /** Sets {@link #seasons()}. */
+    public HotelCreate seasons(List<Season> seasons) {
+        this.seasons = seasons;
+        return this;
+    }
+
+    /**
+     * 0 (none) to 5.
+     */
+    public Integer stars() {
+        return stars;
+    }
+
+    /** Sets {@link #stars()}. */
+    public HotelCreate stars(int stars) {
+        this.stars = stars;
+        return this;
+    }
+
+    /**
+     * The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The
+     * tax of an extra is added if the list lacks it.
+     */
+    public List<TaxRule> taxes() {
+        return taxes;
+    }
+
+    /** Sets {@link #taxes()}. */
+    public HotelCreate taxes(List<TaxRule> taxes) {
+        this.taxes = taxes;
+        return this;
+    }
+
+    /**
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
+     */
+    public String timeZone() {
+        return timeZone;
+    }
+
+    /** Sets {@link #timeZone()}. */
+    public HotelCreate timeZone(String timeZone) {
+        this.timeZone = timeZone;
+        return this;
+    }
+
+    /**
+     * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
+     */
+    public List<TouristTax> touristTaxes() {
+        return touristTaxes;
+    }
+
+    /** Sets {@link #touristTaxes()}. */
+    public HotelCreate touristTaxes(List<TouristTax> touristTaxes) {
+        this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+     * in {@code invoicing}. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+     * keeps the stored value.
+     */
+    public Integer transferDays() {
+        return transferDays;
+    }
+
+    /** Sets {@link #transferDays()}. */
+    public HotelCreate transferDays(int transferDays) {
+        this.transferDays = transferDays;
+        return this;
+    }
+
+    /**
+     * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+     * stored value.
+     */
+    public List<Translation> translations() {
+        return translations;
+    }
+
+    /** Sets {@link #translations()}. */
+    public HotelCreate translations(List<Translation> translations) {
+        this.translations = translations;
+        return this;
+    }
+
+    /**
+     * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
+     */
+    public String vatId() {
+        return vatId;
+    }
+
+    /** Sets {@link #vatId()}. */
+    public HotelCreate vatId(String vatId) {
+        this.vatId = vatId;
+        return this;
+    }
+
+    /**
+     * Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
+     * they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
+     * import that lacks it keeps the stored value.
+     */
+    public Boolean vatOnFees() {
+        return vatOnFees;
+    }
+
+    /** Sets {@link #vatOnFees()}. */
+    public HotelCreate vatOnFees(boolean vatOnFees) {
+        this.vatOnFees = vatOnFees;
+        return this;
+    }
+}

@@ -1,0 +1,85 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * The guests of a room have left.
+ */
+public final class StayCheckedOutEvent implements Event {
+    @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("data") private StayEventData data;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("test") private boolean test;
+
+    @JsonProperty("type") private String type;
+
+    /**
+     * When it happened.
+     */
+    public Instant createdAt() {
+        return createdAt;
+    }
+
+    /** Sets {@link #createdAt()}. */
+    public StayCheckedOutEvent createdAt(Instant createdAt) {
+        this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The object after the event.
+     */
+    public StayEventData data() {
+        return data;
+    }
+
+    /** Sets {@link #data()}. */
+    public StayCheckedOutEvent data(StayEventData data) {
+        this.data = data;
+        return this;
+    }
+
+    /**
+     * An event may be delivered more than once, always with the same id. Ids grow with time.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public StayCheckedOutEvent id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * Whether it is about a test, such as a booking that was made with a test bank.
+     */
+    public boolean test() {
+        return test;
+    }
+
+    /** Sets {@link #test()}. */
+    public StayCheckedOutEvent test(boolean test) {
+        this.test = test;
+        return this;
+    }
+
+    /**
+     * The event type.
+     */
+    public String type() {
+        return type;
+    }
+
+    /** Sets {@link #type()}. */
+    public StayCheckedOutEvent type(String type) {
+        this.type = type;
+        return this;
+    }
+}
