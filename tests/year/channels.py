@@ -192,7 +192,7 @@ class Desk:
             sent = site.enquirer.insist("POST", "enquiries", enquiry, key=str(uuid.uuid4()))
             request.enquiry_id = sent.json()["id"]
         if booking.deposit_due_on:
-            request.payment, request.payment_terms = "deposit", hotel.TRANSFER
+            request.payment_mode, request.payment_terms_name = "deposit", hotel.TRANSFER
             request.deposit_due_on = booking.deposit_due_on
         if booking.name in REGULARS:
             for guest in site.desk.guests.list(site.id, q=REGULARS[booking.name]):

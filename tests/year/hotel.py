@@ -6,7 +6,7 @@ from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from auberge.models import Money, HotelCreate
+from auberge.models import HotelCreate, Money
 
 import vat
 from rows import DAY, GUESTS_MAX

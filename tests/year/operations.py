@@ -18,7 +18,7 @@ ADDRESS = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city":
 
 def send(site: Installation, entry: Entry) -> None:
     before, after, booking = entry.before, entry.after, entry.after.booking
-    channel, desk = CHANNELS[booking.channel], site.desk.reservations
+    channel, desk = CHANNELS[booking.channel], site.desk
     if isinstance(entry.step, steps.Book):
         site.remember(booking.reference, channel.book(site, after))
         return
@@ -33,7 +33,7 @@ def send(site: Installation, entry: Entry) -> None:
             by_card = models.PaymentCreate(reservation_id=id_, payment_method="card_terminal", amount=payment)
             site.desk.payments.create(by_card)
         case steps.AcceptOption():
-            desk.confirm(id_, models.ReservationConfirm())
+            desk.reservations.confirm(id_, models.ReservationConfirm())
         case steps.PayDeposit():
             transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
             site.desk.payments.create(transfer)
@@ -44,27 +44,27 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.Cancel():
             channel.cancel(site, after, id_)
         case steps.Reinstate():
-            desk.reinstate(id_, models.ReservationReinstate(reason="Cancelled the wrong booking"))
+            desk.reservations.reinstate(id_, models.CorrectionReason(reason="Cancelled the wrong booking"))
         case steps.NoShow():
             with _repeatable(site, id_, after):
-                desk.no_show(id_)
+                desk.front_desk.no_show(id_)
         case steps.WaiveFees():
-            desk.waive_fees(id_)
+            desk.folios.waive_fees(id_)
         case steps.CheckIn():
             with _repeatable(site, id_, after):
-                desk.check_in(id_)
+                desk.front_desk.check_in(id_)
         case steps.Register():
             given, family = booking.name.split(" ", 1)
             names = {"given_name": given, "family_name": family}
             person = names | {"born_on": "1980-05-17", "nationality": "PT", "home": ADDRESS}
             form = models.RegistrationForm.model_validate({"people": [person]})
-            desk.set_registration(id_, desk.get(id_).stays[0].id, form)
+            desk.stays.set_registration(id_, desk.reservations.get(id_).stays[0].id, form)
         case steps.Post() as check:
-            _post(site, id_, check, after, desk.get(id_).stays[0] if check.by_door else None)
+            _post(site, id_, check, after, desk.reservations.get(id_).stays[0] if check.by_door else None)
         case steps.MoveToCompany(check) if booking.company:
-            line = next(one for one in desk.get_folio(id_).lines if one.reference == _reference(check, after))
+            line = next(one for one in desk.folios.get(id_).lines if one.reference == _reference(check, after))
             payer = models.Payer(kind="company", company_id=site.company_id(booking.company))
-            desk.move_folio_lines(id_, models.FolioLinesMove(line_numbers=[line.line_number], payer=payer))
+            desk.folios.move_lines(id_, models.FolioLinesMove(line_numbers=[line.line_number], payer=payer))
         case steps.Tip(amount):
             site.desk.folios.create_extra(id_, models.FolioExtraCreate(extra_id=site.articles["tip"], amount=amount))
         case steps.AnswerPortal() if after.fees != before.fees:
@@ -75,7 +75,7 @@ def send(site: Installation, entry: Entry) -> None:
             _correct(site, id_, "collected", after.collected)
         case steps.CheckOutUnbilled():
             with _refused("overstayed", "the guest was checked out with a night that is not on the folio"):
-                desk.check_out(id_, models.ReservationCheckOut())
+                desk.front_desk.check_out(id_, models.ReservationCheckOut())
         case steps.Extend():
             Desk().change(site, after, id_)
         case steps.CheckOut(waives_fee):
@@ -83,22 +83,24 @@ def send(site: Installation, entry: Entry) -> None:
             if waives_fee and after.departure < before.departure:
                 request.fee = euros(0)
             with _repeatable(site, id_, after):
-                desk.check_out(id_, request)
+                desk.front_desk.check_out(id_, request)
         case steps.Invoice(payment_days) if after.invoices != before.invoices:
             invoice = models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS))
             if payment_days:
                 invoice.payment_days = payment_days
-            desk.create_invoice(id_, invoice)
+            desk.invoices.create(id_, invoice)
         case steps.Overcharge():
             with _refused(ProblemCode.NOT_PAYABLE, "the saved card was charged more than the guest has agreed to"):
-                desk.charge_saved_card(id_, models.SavedCardCharge(amount=after.balance))
+                desk.payments.charge_saved_card(id_, models.SavedCardCharge(amount=after.balance))
         case steps.Erase():
             _erase(site, booking)
         case steps.Refund() as refund:
             _refund(site, id_, refund)
         case steps.CorrectInvoice() if after.invoices != before.invoices:
-            site.desk.invoices.cancel(next(one.id for one in desk.list_invoices(id_) if is_written(one)))
-            desk.create_invoice(id_, models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS)))
+            site.desk.invoices.cancel(
+                next(one.id for one in desk.invoices.list_for_reservation(id_) if is_written(one))
+            )
+            desk.invoices.create(id_, models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS)))
         case steps.Dispute(amount):
             payment_id, charge = site.bank.largest_charge(id_)
             site.bank.dispute(charge, amount)
@@ -128,7 +130,7 @@ def send(site: Installation, entry: Entry) -> None:
             site.desk.refunds.create(last_payment(site, id_), pay_back)
         case steps.WriteOff(kind) if after.written_off != before.written_off:
             write_off = {"amount": after.written_off - before.written_off, "kind": kind}
-            desk.create_write_off(id_, models.WriteOffCreate.model_validate(write_off))
+            desk.folios.create_write_off(id_, models.WriteOffCreate.model_validate(write_off))
 
 
 def _correct(site: Installation, id_: str, kind: str, amount: int) -> None:
@@ -141,21 +143,21 @@ def last_payment(site: Installation, id_: str) -> str:
 
 
 def _in_second_room(site: Installation, id_: str, step: steps.Step, room: Account) -> None:
-    desk = site.desk.reservations
+    desk = site.desk
     if isinstance(step, steps.Book):
         added = models.StayCreate(
             offer=site.offer(site.desk, room.booking, room.stay).offer, guest_name=room.booking.name
         )
-        desk.add_stays(id_, models.ReservationStaysCreate(stays=[added]))
+        desk.stays.add(id_, models.ReservationStaysCreate(stays=[added]))
         return
-    stay = desk.get(id_).stays[1]
+    stay = desk.reservations.get(id_).stays[1]
     match step:
         case steps.CheckIn():
-            desk.check_in_stay(id_, stay.id)
+            desk.stays.check_in(id_, stay.id)
         case steps.Post():
             _post(site, id_, step, room, stay)
         case steps.CheckOut():
-            desk.check_out_stay(id_, stay.id, models.ReservationCheckOut())
+            desk.stays.check_out(id_, stay.id, models.ReservationCheckOut())
 
 
 def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: models.ReservationStay | None) -> None:
@@ -196,12 +198,12 @@ def _erase(site: Installation, booking: steps.Booking) -> None:
 
 def _refund(site: Installation, id_: str, refund: steps.Refund) -> None:
     payment_id, charge = site.bank.largest_charge(id_)
-    desk = site.desk.reservations
+    desk = site.desk
     if refund.at_bank:
         site.bank.refund(charge, refund.amount)
-        wait_for("the refund on the folio", lambda: desk.get_folio(id_).balance.amount == refund.amount)
+        wait_for("the refund on the folio", lambda: desk.folios.get(id_).balance.amount == refund.amount)
         choice = {"payment_id": payment_id, "beyond_credit": "discount", "reason": "The noise"}
-        desk.explain_refund(id_, models.RefundExplain.model_validate(choice))
+        desk.folios.explain_refund(id_, models.RefundExplain.model_validate(choice))
     else:
         request = {"amount": refund.amount, "reason": "The noise", "line_numbers": [first_night(site, id_)]}
         site.desk.refunds.create(payment_id, models.RefundCreate.model_validate(request))

@@ -156,8 +156,8 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
 
 def _repeat_discount(site: Installation, id_: str, refund: steps.Refund, patience: float) -> None:
     """The bank has the refund, but not the discount that went with it."""
-    desk = site.desk.reservations
-    wait_for("the refund to be recovered", lambda: desk.get_folio(id_).balance.amount == refund.amount, patience)
+    desk = site.desk
+    wait_for("the refund to be recovered", lambda: desk.folios.get(id_).balance.amount == refund.amount, patience)
     discount = models.FolioDiscountCreate(amount=refund.amount)
     if not refund.at_bank:
         discount.line_numbers = [operations.first_night(site, id_)]
@@ -165,10 +165,14 @@ def _repeat_discount(site: Installation, id_: str, refund: steps.Refund, patienc
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:
-    id_, desk = site.ids[account.booking.reference], site.desk.reservations
-    wait_for("the cancellation to be recovered from the bank", lambda: desk.get(id_).status == "cancelled", patience)
+    id_, desk = site.ids[account.booking.reference], site.desk
+    wait_for(
+        "the cancellation to be recovered from the bank",
+        lambda: desk.reservations.get(id_).status == "cancelled",
+        patience,
+    )
     if account.is_payment_requested:
-        desk.send_payment_link(id_, models.PaymentLinkCreate())
+        desk.payments.send_link(id_, models.PaymentLinkCreate())
 
 
 def _unmatched(site: Installation, reference: str) -> list[models.Finding]:
