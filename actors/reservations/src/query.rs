@@ -63,7 +63,7 @@ pub(crate) fn dispatch(
         Query::ListHeadCounts(request) => rooms::head_counts::list(view, caller, &request)?.into(),
         Query::GetEmergencyList(request) => reports::emergency_list::get(view, caller, &request)?.into(),
         Query::GetDay(request) => reports::night_audit::get_day(view, caller, &request)?.into(),
-        Query::ListDoorAccess(request) => crate::events::doors::list(view, caller, &request)?.into(),
+        Query::ListDoorAccess(request) => crate::reports::door_access::list(view, caller, &request)?.into(),
         Query::ListStays(request) => day_list::list_stays(view, caller, &request)?.into(),
         Query::ListPaymentRequests(request) => {
             day_list::list_payment_requests(view, caller, &request)?.into()

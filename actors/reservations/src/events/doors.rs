@@ -1,23 +1,11 @@
 //! The doors that open for a stay, and when. A stay has doors while its guests are in the house, and before that if staff
 //! has chosen its room. A room that automatic assignment can still change is no door.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use contracts::events::{Door, StayProgress};
-use contracts::reservations::{
-    ListDoorAccess, Nights, Refusal, Reservation, Room, State, Stay, StayStatus, TimelineEvent,
-};
-use contracts::{scope, staff_may};
-use domain::{Date, HotelTimes, RoomId, StayDates};
-use group::View;
+use contracts::reservations::{Nights, Reservation, Room, State, Stay, StayStatus, TimelineEvent};
+use domain::{Date, HotelTimes, RoomId};
 use jiff::tz::TimeZone;
-use protocol::{Principal, Timestamp};
-
-use crate::booking::lists::stay_index::{ANY_DATE, with_status};
-use crate::hotel::queries::hotel;
-use crate::rooms::segments;
-use crate::state::{RESERVATIONS, ROOMS};
-use crate::{access, clock, zone};
+use protocol::Timestamp;
 
 /// The rooms of a stay's doors, with the nights in each.
 pub(super) fn periods(of: &Reservation, (stay, status): (&Stay, StayStatus)) -> Vec<(RoomId, Nights)> {
@@ -30,7 +18,7 @@ pub(super) fn periods(of: &Reservation, (stay, status): (&Stay, StayStatus)) -> 
 }
 
 /// The clock of a hotel.
-pub(super) struct LocalTime {
+pub(crate) struct LocalTime {
     pub times: HotelTimes,
     pub zone: TimeZone,
     pub now: Timestamp,
@@ -91,38 +79,4 @@ impl LocalTime {
         };
         Door { room: room.id, number: room.number, nights, opens_at, closes_at }
     }
-}
-
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListDoorAccess,
-) -> Result<Vec<StayProgress>, Refusal> {
-    if !staff_may(caller, request.hotel, scope::RESERVATIONS_READ) {
-        access::require(caller, request.hotel, scope::STAYS_READ)?;
-    }
-    let hotel = hotel(view, request.hotel)?.hotel;
-    let now = clock::now_in(view, hotel.id);
-    let local = LocalTime { times: hotel.times, zone: zone::named(&hotel.time_zone), now };
-    let in_house = with_status(view, hotel.id, StayStatus::InHouse, ANY_DATE);
-    let mut ids: Vec<_> = in_house.into_iter().map(|((.., id, stay), _)| (id, stay)).collect();
-    // The door of last night is open until check-out time.
-    let (from, until) = (local.today().plus_days(-1), Date(i32::MAX - StayDates::NIGHTS_MAX));
-    for room_type in &hotel.room_types {
-        let mut rows = segments::in_view(view, room_type.id, from, until);
-        rows.retain(|(_, segment)| segment.status == StayStatus::Expected && segment.is_locked);
-        ids.extend(rows.into_iter().map(|((.., id, stay), _)| (id, stay)));
-    }
-    let mut by_reservation = BTreeMap::<_, BTreeSet<u16>>::new();
-    for (id, stay) in ids {
-        by_reservation.entry(id).or_default().insert(stay);
-    }
-    let mut stays = Vec::new();
-    for (id, numbers) in by_reservation {
-        let Some(found) = view.get(&RESERVATIONS, &id) else { continue };
-        let listed = found.all_stays().filter(|(stay, _)| numbers.contains(&stay.number));
-        let find_room = |room| view.get(&ROOMS, &(hotel.id, room));
-        stays.extend(listed.map(|stay| local.progress(&found, stay, true, find_room)));
-    }
-    Ok(stays)
 }

@@ -1,5 +1,6 @@
 //! Reports. They add up the figures of the books, and read no reservation.
 
+pub(crate) mod door_access;
 pub(crate) mod emergency_list;
 pub(crate) mod night_audit;
 mod sums;

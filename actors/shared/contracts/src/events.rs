@@ -9,7 +9,6 @@ mod event;
 mod event_type;
 mod records;
 mod security;
-mod stay;
 mod viewer;
 
 use domain::{EventId, HotelId};
@@ -17,6 +16,7 @@ use input::{Faults, Input, List};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
+pub use crate::reservations::{Door, StayOutline, StayProgress};
 pub use delivery::{
     Attempt, AttemptError, Delivered, DeliveredEvent, Delivery, DeliveryPage, DeliveryStatus, ListDeliveries,
     Progress, Redeliver, SendTest,
@@ -36,7 +36,6 @@ pub use security::{
     ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
     SecurityKind, SecurityPage,
 };
-pub use stay::{Door, StayOutline, StayProgress};
 pub use viewer::{Viewer, audiences, lists};
 
 /// Callers who may read events, as far as these are theirs: see [`Viewer`].

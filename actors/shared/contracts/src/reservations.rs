@@ -97,6 +97,7 @@ mod schedule;
 mod settings;
 mod state;
 mod stay;
+mod stay_progress;
 mod surge;
 mod tape_chart;
 mod tax_change;
@@ -315,6 +316,7 @@ pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
 pub use state::{CancelledBy, CancelledCharges, Settlement, State, Status, StayState, StayStatus};
 pub use stay::{Night, Stay, continued_stays};
+pub use stay_progress::{Door, StayOutline, StayProgress};
 pub use surge::{ReviewSurge, SURGE_REVIEW_MAX, SurgeReview};
 pub use tape_chart::{
     AssignRoom, Bar, CHART_NIGHTS_MAX, ChartChanges, GetChartChanges, GetChartRows, GetTapeChart,
@@ -713,6 +715,6 @@ protocol::contract! {
         RoomSelection(RoomSelection),
         MinibarStays(Vec<MinibarStay>),
         FolioLine(ListedLine),
-        DoorAccess(Vec<crate::events::StayProgress>),
+        DoorAccess(Vec<StayProgress>),
     }
 }

@@ -1,10 +1,10 @@
-//! Stays in events, without their guests.
+//! Stays in events and in the list of doors, without their guests.
 
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::reservations::{Nights, Stay, StayStatus};
+use super::{Nights, Stay, StayStatus};
 
 /// One room of a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
