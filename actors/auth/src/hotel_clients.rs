@@ -21,7 +21,7 @@ pub(crate) fn create(
     require(turn.caller(), hotel, scope::STAFF_WRITE)?;
     let is_withheld = |name: &&String| !is_for_hotel_clients(name) || !staff_may(turn.caller(), hotel, name);
     if let Some(name) = scopes.iter().find(is_withheld) {
-        return Err(Refusal::MissingScope(name.clone()));
+        return Err(Refusal::MissingScope { scope: name.clone() });
     }
     if turn.scan(&HOTEL_CLIENTS, &(hotel,), HOTEL_CLIENTS_MAX).len() == HOTEL_CLIENTS_MAX {
         return Err(Refusal::TooManyClients);
@@ -66,5 +66,7 @@ pub(crate) fn list(
 
 fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
     role_at(caller, hotel).ok_or(Refusal::NotYourHotel)?;
-    staff_may(caller, hotel, scope).then_some(()).ok_or_else(|| Refusal::MissingScope(scope.to_owned()))
+    staff_may(caller, hotel, scope)
+        .then_some(())
+        .ok_or_else(|| Refusal::MissingScope { scope: scope.to_owned() })
 }

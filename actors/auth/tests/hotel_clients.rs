@@ -30,7 +30,7 @@ fn create(scope: &str) -> CreateHotelClient {
 #[test]
 fn a_manager_gives_only_own_rights_at_the_own_hotel() {
     let bench = Fixture::new().bench;
-    let missing = |scope: &str| Refusal::MissingScope(scope.into());
+    let missing = |scope: &str| Refusal::MissingScope { scope: scope.into() };
     let cases = [
         (manager(OTHER), "folio:write", Refusal::NotYourHotel),
         (

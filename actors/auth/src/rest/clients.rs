@@ -353,7 +353,7 @@ pub(super) fn problem(refusal: Refusal) -> Problem {
         Refusal::LastOperator => Problem::new(&LAST_OPERATOR).detail(
             "Create another client with the scope cluster:manage and the grant type client_credentials first.",
         ),
-        Refusal::NotYourHotel | Refusal::MissingScope(_) => {
+        Refusal::NotYourHotel | Refusal::MissingScope { .. } => {
             Problem::new(&problem_types::FORBIDDEN).detail(refusal.words(Locale::DEFAULT))
         }
         Refusal::TooManyClients => Problem::new(&problem_types::CONFLICT).detail(refusal.words(Locale::DEFAULT)),

@@ -112,6 +112,7 @@ pub struct PublicKey {
 #[oai(rename = "PublicKeyList")]
 pub struct PublicKeys {
     /// All trusted keys.
+    #[oai(rename = "public_keys")]
     pub keys: Vec<PublicKey>,
     /// The version and purpose of PASETO: `v4.public`.
     pub token_format: String,

@@ -105,7 +105,7 @@ impl From<Refusal> for OAuthError {
             | Refusal::OwnClient
             | Refusal::LastOperator
             | Refusal::NotYourHotel
-            | Refusal::MissingScope(_)
+            | Refusal::MissingScope { .. }
             | Refusal::TooManyClients
             | Refusal::ClientChanged
             | Refusal::NotAUser

@@ -15,7 +15,7 @@ async fn metadata_and_keys_are_public() {
         }
     }
     let got = web.get("/oauth/keys").await;
-    let key = &got.json()["keys"][0];
+    let key = &got.json()["public_keys"][0];
     assert!(
         key["id"].as_str().unwrap().starts_with("k4.pid.")
             && key["key"].as_str().unwrap().starts_with("k4.public.")

@@ -6,8 +6,7 @@ use group::View;
 use protocol::Principal;
 
 use crate::access;
-use crate::hotel::queries::hotel;
-use crate::state::{GUESTS, GUESTS_BY_CHANGE, REMOVED_GUESTS};
+use crate::state::{GUESTS, GUESTS_BY_CHANGE, HOTELS, REMOVED_GUESTS};
 
 /// A guest who changes between two pages moves to the end, so none is skipped.
 pub(crate) fn list(
@@ -17,7 +16,9 @@ pub(crate) fn list(
 ) -> Result<Vec<ChangedGuest>, Refusal> {
     let own = request.hotel;
     access::require(caller, own, scope::RESERVATIONS_READ)?;
-    hotel(view, own)?;
+    if !view.has(&HOTELS, &own) {
+        return Err(Refusal::NoSuchHotel);
+    }
     let limit = request.limit.clamp(1, 101) as usize;
     let prefix = (own,);
     let start = (own, request.after.0, request.after.1);

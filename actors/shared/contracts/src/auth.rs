@@ -141,8 +141,8 @@ pub enum Refusal {
     #[error("this is not one of the caller's hotels")]
     NotYourHotel,
     /// The caller lacks this scope at the hotel, or cannot pass it on.
-    #[error("this needs the scope {0} at the hotel")]
-    MissingScope(String),
+    #[error("this needs the scope {scope} at the hotel")]
+    MissingScope { scope: String },
     /// The hotel has [`HOTEL_CLIENTS_MAX`] clients.
     #[error("the hotel has too many clients")]
     TooManyClients,

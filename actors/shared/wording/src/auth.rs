@@ -11,7 +11,7 @@ impl Coded for Refusal {
     fn code(&self, locale: Locale) -> Code {
         match self {
             Self::NotYourHotel => Code::new("refused-not-your-hotel"),
-            Self::MissingScope(scope) => Code::new("refused-missing-scope").with("scope", scope.as_str()),
+            Self::MissingScope { scope } => Code::new("refused-missing-scope").with("scope", scope.as_str()),
             Self::TooManyClients => code!(locale, "refused-too-many-clients", max = HOTEL_CLIENTS_MAX),
             _ => Code::new("refused-other"),
         }
