@@ -138,7 +138,8 @@ fn edit(bench: &ReservationBench, hotel: &Hotel, (after, kind, plan, size): (i32
         }
     }
     change.restrictions.push((plan, own));
-    let set = bench.call(&administrator(), SetCalendar::one(hotel.id, room.id, nights, change));
+    let request = SetCalendar::one(hotel.id, room.id, nights, change);
+    let set = bench.call(&administrator(), SetCalendar { allows_zero_price: true, ..request });
     assert!(matches!(set, Ok(_) | Err(Refusal::InventoryBelowTaken { .. })), "{set:?}");
 }
 

@@ -263,7 +263,8 @@ async fn change_first_room_type(site: &Site, change: impl FnOnce(&RoomType) -> C
     let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
     let room = &hotel.room_types[0];
     let nights = Nights { from: TODAY, to: TODAY.plus_days(60) };
-    site.as_administrator(SetCalendar::one(hotel.id, room.id, nights, change(room))).await;
+    let request = SetCalendar::one(hotel.id, room.id, nights, change(room));
+    site.as_administrator(SetCalendar { allows_zero_price: true, ..request }).await;
 }
 
 /// Follows the page's link to the sandbox bank, and completes 3-D Secure there.
