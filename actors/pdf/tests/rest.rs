@@ -74,7 +74,7 @@ async fn a_template_lives_and_a_document_is_made_of_it() {
     let rest =
         format!("/v1/templates?limit=4&cursor={}", list["next_cursor"].as_str().expect("another page"));
     let rest = json_of(edge.call(Method::GET, &rest, None, None).await).await;
-    assert_eq!((&rest["items"][0]["name"], &rest["next_cursor"]), (&json!("receipt"), &Value::Null));
+    assert_eq!((&rest["items"][0]["name"], &rest["next_cursor"]), (&json!("refund-receipt"), &Value::Null));
     let lost = edge.call(Method::PUT, letter, Some("\"9\""), Some(json!({"source": "x"}))).await;
     assert_eq!(lost.status(), StatusCode::PRECONDITION_FAILED);
     let gone = edge.call(Method::DELETE, letter, Some("\"1\""), None).await;

@@ -60,7 +60,7 @@ pub fn amount_in(money: domain::Money, currency: domain::Currency, pointer: &str
 
 #[cfg(test)]
 mod tests {
-    use poem_openapi::registry::Registry;
+    use poem_openapi::registry::{MetaSchema, Registry};
     use poem_openapi::types::Type;
     use serde_json::{Value, json};
 
@@ -86,7 +86,8 @@ mod tests {
         fn schema<T: Type>() -> Value {
             let mut registry = Registry::new();
             T::register(&mut registry);
-            json!(registry.schemas["Money"])
+            // poem-openapi gives its own objects their name as a title.
+            json!(MetaSchema { title: None, ..registry.schemas["Money"].clone() })
         }
         assert_eq!(schema::<Money>(), schema::<crate::Schema<domain::Money>>());
     }
