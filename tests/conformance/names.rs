@@ -8,7 +8,7 @@ use crate::conformance::operations::DOCUMENT;
 use crate::conformance::vocabulary::{entries, resolved};
 
 /// Members whose shape depends on their schema: a name, or `Schema.name`.
-const ANY_SHAPE: [&str; 5] = [
+const ANY_SHAPE: [&str; 6] = [
     // The contents of pages, events and templates.
     "items",
     "data",
@@ -16,6 +16,8 @@ const ANY_SHAPE: [&str; 5] = [
     // RFC 9457 makes it the status of the response.
     "Problem.status",
     "ImportProblem.status",
+    // RFC 7517.
+    "JsonWebKeySet.keys",
 ];
 
 /// Words that no name has, each with its replacement.

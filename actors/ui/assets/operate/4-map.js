@@ -59,7 +59,7 @@ function fill(element, key, content) {
 function head(element, node) {
   const figures = [node.zone, bytes(node.bytes), node.disk_free_bytes === undefined ? null : `${bytes(node.disk_free_bytes)} free`, node.state !== "down" && rate(node.calls_per_second)].filter(Boolean).join(" · ");
   const safe = isCutOff ? "state unknown" : node.state === "down" ? "does not answer" : node.safe_to_stop ? "safe to stop" : "do not stop";
-  fill(element, JSON.stringify([node.state, figures, safe, node.unsafe_because, node.version, cluster.can_kill_nodes, session?.scopes]), () => [
+  fill(element, JSON.stringify([node.state, figures, safe, node.unsafe_because, node.program_version, cluster.can_kill_nodes, session?.scopes]), () => [
     h("span", { className: "row" }, h("b", {}, h("a", { href: `/operate/nodes/${node.name}` }, node.name)), pill(words(node.state), tones[node.state])),
     h("small", {}, figures),
     h("small", { title: isCutOff ? "" : node.unsafe_because ?? node.quorum }, safe),

@@ -3,7 +3,7 @@
 const subjectFacts = h("section", { className: "card details" });
 
 const NODE_FACTS = (node) => [
-  ["State", words(node.state)], ["Since", node.since && time(node.since)], ["Version", node.version], ["Address", node.address],
+  ["State", words(node.state)], ["Since", node.since && time(node.since)], ["Version", node.program_version], ["Address", node.address],
   ["Address for nodes", node.link_address], ["Zone", node.zone], ["Labels", node.labels.join(", ")], ["Replicas", String(node.replica_count)],
   ["Leads", count(cluster.groups.filter((group) => group.leader === node.name).length, "group")], ["Stored", bytes(node.bytes)],
   ["Free disk", node.disk_free_bytes !== undefined && bytes(node.disk_free_bytes)], ["Not connected to", node.unconnected.join(", ")],

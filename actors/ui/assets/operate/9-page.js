@@ -41,7 +41,7 @@ function tabs(views) {
 function draw() {
   // A browser ends a drag when its element is replaced.
   if (!cluster || dragged) return;
-  const { name, epoch, version, answered_by: here } = cluster;
+  const { name, epoch, program_version: version, answered_by: here } = cluster;
   const state = isCutOff ? "unknown" : cluster.state;
   // A report of success is about the state in which it was made.
   if (state !== lastState) notices.querySelector(".notice:not(.failed, .heed)")?.remove();

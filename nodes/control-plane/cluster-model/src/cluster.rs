@@ -36,6 +36,8 @@ pub struct ClusterResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub balancing: Option<BalancingResponse>,
     /// Version of the program on the node that answers
+    #[serde(rename = "program_version")]
+    #[oai(rename = "program_version")]
     pub version: String,
     /// The node that answers
     pub answered_by: String,

@@ -35,6 +35,8 @@ pub struct NodeResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unsafe_because: Option<String>,
     /// Version of the program
+    #[serde(rename = "program_version")]
+    #[oai(rename = "program_version")]
     pub version: String,
     /// When its state last changed
     #[serde(skip_serializing_if = "Option::is_none")]
