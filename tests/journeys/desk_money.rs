@@ -79,3 +79,24 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
     assert!(inn.partner.reservation(&booked).await["status"] == "checked_out");
     inn.close().await;
 }
+
+#[tokio::test]
+async fn uninvoiced_charges_name_the_detail_that_their_invoice_lacks() {
+    let inn = Inn::open().await;
+    let seller = json!({"vat_id": "PL5260250274"});
+    inn.staff.patch(&format!("/v1/hotels/{}", inn.id), &seller).await.expect(200);
+    let offer = inn.partner.offer(&inn.id, &Stay::from_day(30, 3), "At the hotel").await;
+    let booked = inn.partner.hold(&offer, "ann@guest.example").await;
+    inn.partner.post(&path(&booked, "confirm"), &json!({})).await.expect(200);
+    let charges = path(&booked, "uninvoiced-charges");
+    let small = inn.staff.get(&charges).await.expect(200).json()["payers"][0].clone();
+    assert_eq!(json!([small["total"]["amount"], small["missing_detail"]]), json!([30_000, null]));
+    // Poland allows simplified invoices up to 450 złoty.
+    let dinner = json!({"description": "Dinner", "amount": 16_000, "tax_percent": 0});
+    inn.staff.post(&path(&booked, "folio/lines"), &dinner).await.expect(201);
+    let large = inn.staff.get(&charges).await.expect(200).json()["payers"][0].clone();
+    assert_eq!(large["missing_detail"], "buyer_address", "{large}");
+    assert_eq!(large["simplified_total_max"]["amount"], 45_000);
+    inn.partner.get(&charges).await.problem(403, "forbidden");
+    inn.close().await;
+}

@@ -1,4 +1,4 @@
-//! Swaps, agreed prices, housekeeping and uninvoiced charges, over REST.
+//! Swaps, agreed prices and housekeeping, over REST.
 
 use contracts::scope;
 use protocol::Principal;
@@ -33,16 +33,19 @@ async fn two_stays_swap_their_rooms_in_a_full_house() {
     add_room(&api, "1").await;
     add_room(&api, "2").await;
     let (one, other) = (booking(&api).await, booking(&api).await);
-    let stay = async |path: &str| api.get(&clerk(), path).await.json["stays"][0].clone();
-    let room = |stay: &Value| stay["nights"][0]["room_id"].clone();
-    let (first, second) = (stay(&one).await, stay(&other).await);
-    assert!(room(&first).is_string() && room(&first) != room(&second));
-    let path = format!("{one}/stays/{}/swap-rooms", first["id"].as_str().unwrap());
-    let swap =
-        json!({"room_id": room(&second), "other_stay_id": second["id"], "other_room_id": room(&first)});
+    let chart = format!("{0}/tape-chart?from={1}&to={1}", base(), today(&api));
+    let bar = async |path: &str| -> Value {
+        let bars = api.get(&clerk(), &chart).await.json["bars"].as_array().unwrap().clone();
+        bars.into_iter().find(|bar| path.ends_with(bar["reservation_id"].as_str().unwrap())).unwrap()
+    };
+    let (first, second) = (bar(&one).await, bar(&other).await);
+    assert!(first["room_id"].is_string() && second["room_id"].is_string(), "{first} {second}");
+    let path = format!("{one}/stays/{}/swap-rooms", first["stay_id"].as_str().unwrap());
+    let swap = json!({"room_id": second["room_id"], "other_stay_id": second["stay_id"], "other_room_id": first["room_id"]});
     let swapped = api.post(&clerk(), &path, swap).await;
     assert_eq!(swapped.status, 200, "{}", swapped.text);
-    assert_eq!((room(&stay(&one).await), room(&stay(&other).await)), (room(&second), room(&first)));
+    assert_eq!(bar(&one).await["room_id"], second["room_id"]);
+    assert_eq!(bar(&other).await["room_id"], first["room_id"]);
     assert_eq!(api.services.violations(), [] as [String; 0]);
 }
 
@@ -103,21 +106,4 @@ async fn a_fault_is_listed_until_it_is_closed() {
     assert_eq!(faults().await[0]["description"], fault["description"]);
     assert_eq!(api.post(&clerk(), &format!("{room}/close-fault"), fault).await.status, 204);
     assert_eq!(faults().await, json!([]));
-}
-
-#[tokio::test]
-async fn uninvoiced_charges_name_the_detail_that_their_invoice_lacks() {
-    let api = opened().await;
-    let booking = booking(&api).await;
-    let path = format!("{booking}/uninvoiced-charges");
-    let payer = async || api.get(&clerk(), &path).await.json["payers"][0].clone();
-    let small = payer().await;
-    assert_eq!((&small["total"]["amount"], &small["missing_detail"]), (&json!(20_000), &Value::Null));
-    // Germany allows simplified invoices up to 250 euros.
-    let dinner = json!({"description": "Dinner", "amount": 6_000, "tax_percent": 0});
-    api.post(&clerk(), &format!("{booking}/folio/lines"), dinner).await;
-    let large = payer().await;
-    assert_eq!(large["missing_detail"], "buyer_address", "{large}");
-    assert_eq!(large["simplified_total_max"]["amount"], 25_000);
-    assert_eq!(api.get(&client("partner"), &path).await.status, 403);
 }

@@ -46,7 +46,7 @@ async function actions({ server, large: { manager, desk, property } }) {
   const [arriving, leaving] = [await first("arrivals"), await first("departures")];
   for (const [name, path, fields, expected, undone] of [
     ["A check-in on Today", `${arriving}/check-in`, { action: "anyway" }, "is checked in.", "check-in"],
-    ["A charge", `${leaving}/folio/post/charge`, { description: "Lemonade", amount: "4.50" }, "Lemonade"],
+    ["A charge", `${leaving}/folio/post/charge`, { description: "Lemonade", amount: "4.50", tax_percent: "0" }, "Lemonade"],
     ["A cash payment", `${leaving}/payments`, { method: "cash", amount: "1" }, "recorded as paid"],
     ["A cleaned room", `${desk}/housekeeping`, { room: hidden(rooms, "room"), condition: "clean" }, 'role="status"'],
   ]) {

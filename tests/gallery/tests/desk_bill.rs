@@ -28,7 +28,8 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     let typed = [("stay", "2"), ("description", "Minibar"), ("amount", "much")];
     let page = submit(&mut browser, &page.body, "/post/charge", &typed).await;
     assert!(page.has("value=\"Minibar\"") && page.has("aria-invalid"), "{}", page.body);
-    let page = submit(&mut browser, &page.body, "/post/charge", &[("stay", "2"), ("amount", "9")]).await;
+    let typed = [("stay", "2"), ("amount", "9"), ("tax_percent", "0")];
+    let page = submit(&mut browser, &page.body, "/post/charge", &typed).await;
     assert!(page.has("class=\"payers\"") && page.has("<bdi>Minibar</bdi>"), "{}", page.body);
     let found = site.reservation(party.id).await;
     let (minibar, before) = (found.folio.lines.len().to_string(), balance(Payer::Guest(2)).await);

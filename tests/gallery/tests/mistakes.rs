@@ -84,7 +84,7 @@ async fn a_write_off_a_discount_and_a_split_are_taken_back() {
     assert_eq!(balance().await, 10_000);
 
     let page = submit(&mut browser, &page.body, &discount, &[("amount", "5"), ("percent", "10")]).await;
-    assert!(page.has("either an amount or a percentage"), "{}", page.body);
+    assert!(page.has("Either an amount or a percentage"), "{}", page.body);
     let page = submit(&mut browser, &page.body, &discount, &[("amount", ""), ("lines", &line)]).await;
     assert_eq!(balance().await, 9_000);
     let page = submit(&mut browser, &page.body, &reverse, &[]).await;
