@@ -224,8 +224,11 @@ async fn a_copy_of_guests_companies_and_blocks_follows_changes_merges_and_erasur
     let partner = server.booker().await;
     let book = async |start| {
         let offer = partner.offer(&river, &Stay::from_day(start, 2), "Flexible").await;
-        add("reservations", json!({"offer": offer, "guest": {"name": "Bob Desk"}, "payment": "at_hotel"}))
-            .await
+        add(
+            "reservations",
+            json!({"offer": offer, "guest": {"name": "Bob Desk"}, "payment_mode": "at_hotel"}),
+        )
+        .await
     };
     book(20).await;
     server.wait_until_outboxes_empty().await;
@@ -244,7 +247,8 @@ async fn a_copy_of_guests_companies_and_blocks_follows_changes_merges_and_erasur
     let query = format!("{}&block_id={}", Stay::from_day(50, 2).query(), text(&wedding["id"]));
     let offer =
         admin.get(&format!("{base}/offers?{query}")).await.expect(200).json()["items"][0]["offer"].clone();
-    add("reservations", json!({"offer": offer, "guest": {"name": "Cy Block"}, "payment": "at_hotel"})).await;
+    add("reservations", json!({"offer": offer, "guest": {"name": "Cy Block"}, "payment_mode": "at_hotel"}))
+        .await;
     server.wait_until_outboxes_empty().await;
 
     for ((list, mut copy), count) in lists.into_iter().zip(copies).zip([4, 1, 1, 1]) {
@@ -261,6 +265,6 @@ async fn a_copy_of_guests_companies_and_blocks_follows_changes_merges_and_erasur
     for list in ["blocks", "reservations"] {
         assert_eq!(read(list, &format!("{since}to={}&", day(45))).await, [] as [Value; 0], "{list}");
     }
-    admin.get(&format!("{base}/guests?{since}q=ann")).await.expect(422);
+    admin.get(&format!("{base}/guests?{since}q=ann")).await.expect(400);
     server.assert_invariants().await;
 }
