@@ -269,7 +269,7 @@ fn rows_timers_effects_messages_and_files_are_guarded() {
         ("users::service::Effect", "effects of users"),
         ("reservations::state::Timer", "timers of reservations"),
         ("payments::Effect", "effects of payments"),
-        ("contracts::events::event::EventType", "commands of events"),
+        ("contracts::events::event_type::EventType", "commands of events"),
         ("directory::contract::Command", "commands of directory"),
         ("group::turn::Outgoing", "tree `outbox` of kernel"),
         ("mesh::handshake::Hello", "mesh::"),
