@@ -62,7 +62,7 @@ def plan_move(site: Installation, today: date) -> bool:
     tomorrow = today + DAY
     chart = _chart(site, tomorrow, tomorrow + DAY)
     taken = {bar.get("room_id") for bar in chart["bars"]}
-    free = {room["room_type_id"]: room["id"] for room in chart["rooms"] if room["id"] not in taken}
+    free = {room["room_type_id"]: room["id"] for room in chart["numbered_rooms"] if room["id"] not in taken}
     tonight = {(bar["stay_id"], bar.get("room_id")) for bar in _chart(site, today)["bars"]}
     for bar in chart["bars"]:
         stays_on = bar["status"] == "in_house" and (bar["stay_id"], bar.get("room_id")) in tonight
