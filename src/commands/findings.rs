@@ -88,7 +88,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
         }
         Arguments::Mail { payment: None, json, target, .. } => {
-            mail_all(&target.sign_in().await?, json).await?
+            mail_all(&target.sign_in().await?, json).await?;
         }
         Arguments::Refund { payment, json, target } => {
             let server = target.sign_in().await?;

@@ -110,7 +110,10 @@ async fn examples_succeed_and_follow_the_conventions(is_chosen: fn(&Operation) -
                 example.step.by != Sender::Staff || (scope.ends_with(":write") && !scope::is_of_staff(scope))
             };
             let caller = match scopes.get(nth).copied() {
-                Some(scope) if !is_own(&scope) => scene.server.with_scope(&staff, scope).await,
+                Some(scope) if !is_own(&scope) => {
+                    let all: Vec<_> = [scope].into_iter().chain(example.step.also_needs.as_deref()).collect();
+                    scene.server.with_scope(&staff, &all.join(" ")).await
+                }
                 Some(scope) if example.step.by != Sender::Person => {
                     scene.server.admin_with_scope(scope).await
                 }

@@ -151,6 +151,7 @@ fn foreign_crates_have_one_home_each() {
             "cluster-api",
             "mcp",
             "api-docs",
+            "api-types",
             "reservations-api",
             "sandbox-bank",
             "visitor",

@@ -1,12 +1,13 @@
-//! The list of all reservations of a hotel, as pages or as one file.
+//! The reservations of a hotel: a new one by staff, and the list of all, as pages or as one file.
 
-use api_types::scope;
+use api_types::{Body, scope};
 use contracts::reservations::{BookingFilter, DateType, ListHotelReservations, Position, Status};
 use domain::HotelId;
-use edge::{ApiError, Csv, Cursor, Json, Limit, Page, SignedIn};
+use edge::{ApiError, Created, Csv, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, OpenApi};
 
+use super::staff_bookings::{DeskReservationCreate, book};
 use crate::reservation::response::ReservationResponse;
 use crate::{ReservationStatus, Shared, Tag, problem};
 
@@ -23,6 +24,28 @@ enum BookingDateType {
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
+    /// Book for a guest
+    ///
+    /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
+    /// unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
+    /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+    ///
+    /// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
+    /// calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
+    #[oai(path = "/hotels/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
+    async fn book(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        new: Body<DeskReservationCreate>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let booked = book(&self.0, &caller, api_types::id_in_path(&hotel_id)?, new.0).await?;
+        let location = format!("/v1/reservations/{}", booked.id);
+        let version = booked.version.into();
+        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+    }
+
     /// List the reservations of a hotel
     ///
     /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.

@@ -1,21 +1,20 @@
 //! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
 //! calendar.
 
-use api_types::{Body, scope};
+use api_types::scope;
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, ExtraChoice, GetReservation, Guest, GuestDetails,
-    ListCalendarChanges, ListNotes, PortalEntry, RecordedChange, Requests, UndoCalendarChange,
+    ListCalendarChanges, ListNotes, PortalEntry, RecordedChange, Requests, Reservation, UndoCalendarChange,
 };
 use contracts::users::LanguageTag;
 use domain::input::{Country, Reference};
 use domain::{CompanyId, Date, EnquiryId, GuestId, HotelId, Money, ReservationId, RoomId};
-use edge::{ApiError, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
+use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use input::{Input, Text};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
 use super::history::{HistoryEntry, entries};
-use crate::reservation::response::ReservationResponse;
 use crate::reservation::stays::{ChosenOffers, Extras};
 use crate::{Shared, Tag};
 
@@ -49,7 +48,7 @@ enum PaymentMode {
 
 /// A reservation that staff makes for a guest.
 #[derive(Input)]
-struct DeskReservationCreate {
+pub(super) struct DeskReservationCreate {
     #[input(flatten)]
     offers: ChosenOffers,
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
@@ -141,74 +140,57 @@ impl From<RecordedChange> for CalendarChange {
     }
 }
 
+pub(super) async fn book(
+    shared: &Shared,
+    caller: &SignedIn,
+    hotel: HotelId,
+    new: DeskReservationCreate,
+) -> Result<Reservation, ApiError> {
+    let (offer, guest_names) = shared.open_offers(new.offers)?;
+    if offer.hotel != hotel {
+        return Err(ApiError::invalid("/offer", "not a valid offer of this hotel"));
+    }
+    let DeskGuest { contact, language, country } = new.guest;
+    let details = GuestDetails { language: language.unwrap_or_default(), country, ..GuestDetails::default() };
+    let agreed_price = new
+        .agreed_price
+        .map(|price| api_types::amount_in(price, offer.currency, "/agreed_price"))
+        .transpose()?;
+    let request = BookForGuest {
+        quote: shared.with_extras(&caller.call(), offer, new.extras).await?,
+        guest: contact,
+        guest_id: new.guest_id,
+        requests: new.requests,
+        reference: new.reference,
+        payment: match new.payment_mode {
+            Some(PaymentMode::Card) => DeskPayment::Card,
+            None if new.option_until.is_some() => DeskPayment::Card,
+            Some(PaymentMode::AtHotel) => DeskPayment::AtHotel,
+            Some(PaymentMode::Link) => DeskPayment::Link,
+            Some(PaymentMode::Deposit) | None => DeskPayment::Deposit,
+        },
+        terms: DeskTerms {
+            cancellation_policy: new.cancellation_policy,
+            payment_terms: new.payment_terms_name,
+            deposit_due_on: new.deposit_due_on,
+            option_until: new.option_until,
+            portal: new.portal,
+            enquiry: new.enquiry_id,
+            replaces: new.lost_reservation_id,
+        },
+        details,
+        guest_names,
+        agreed_price,
+        override_reason: new.override_reason,
+        is_day_use: new.day_use,
+        company: new.company_id,
+        room: new.room_id,
+    };
+    shared.call(&caller.call(), request).await
+}
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
-    /// Book for a guest
-    ///
-    /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
-    /// unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
-    /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
-    ///
-    /// Staff also gets offers for a stay that began up to seven days ago, and may be over. Its past nights need no free room, and the
-    /// calendar's restrictions do not apply. It can be cancelled for at least seven days, unless it is checked in or out.
-    #[oai(path = "/hotels/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
-    async fn book(
-        &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        new: Body<DeskReservationCreate>,
-    ) -> Result<Created<ReservationResponse>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let new = new.0;
-        let (offer, guest_names) = self.0.open_offers(new.offers)?;
-        if offer.hotel != hotel {
-            return Err(ApiError::invalid("/offer", "not a valid offer of this hotel"));
-        }
-        let DeskGuest { contact, language, country } = new.guest;
-        let details =
-            GuestDetails { language: language.unwrap_or_default(), country, ..GuestDetails::default() };
-        let agreed_price = new
-            .agreed_price
-            .map(|price| api_types::amount_in(price, offer.currency, "/agreed_price"))
-            .transpose()?;
-        let request = BookForGuest {
-            quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
-            guest: contact,
-            guest_id: new.guest_id,
-            requests: new.requests,
-            reference: new.reference,
-            payment: match new.payment_mode {
-                Some(PaymentMode::Card) => DeskPayment::Card,
-                None if new.option_until.is_some() => DeskPayment::Card,
-                Some(PaymentMode::AtHotel) => DeskPayment::AtHotel,
-                Some(PaymentMode::Link) => DeskPayment::Link,
-                Some(PaymentMode::Deposit) | None => DeskPayment::Deposit,
-            },
-            terms: DeskTerms {
-                cancellation_policy: new.cancellation_policy,
-                payment_terms: new.payment_terms_name,
-                deposit_due_on: new.deposit_due_on,
-                option_until: new.option_until,
-                portal: new.portal,
-                enquiry: new.enquiry_id,
-                replaces: new.lost_reservation_id,
-            },
-            details,
-            guest_names,
-            agreed_price,
-            override_reason: new.override_reason,
-            is_day_use: new.day_use,
-            company: new.company_id,
-            room: new.room_id,
-        };
-        let call = caller.call();
-        let booked = self.0.call(&call, request).await?;
-        let location = format!("/v1/reservations/{}", booked.id);
-        let version = booked.version.into();
-        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
-    }
-
     /// Get the history of a reservation
     ///
     /// For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
