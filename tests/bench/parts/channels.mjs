@@ -71,7 +71,7 @@ const offer = async ({ api }, hotel, { name }, night) => (await api("GET", offer
 
 // The time from the sale of a night's last room until Beds24 has closed it.
 async function closingMs({ server, nights }, hotel, room, night) {
-  const sale = { offer: await offer(server, hotel, room, night), guest: { name: "Ada Guest" }, payment: "at_hotel" };
+  const sale = { offer: await offer(server, hotel, room, night), guest: { name: "Ada Guest" }, payment_mode: "at_hotel" };
   const isClosed = async () => (await nights(room, night, night))[0].numAvail === 0;
   assert(!await isClosed(), "a night is closed before its sale");
   return timeMs(async () => {

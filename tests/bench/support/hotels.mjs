@@ -64,7 +64,7 @@ export async function offerFor(server, id, days) {
 }
 
 // A booking by staff.
-export const book = (server, id, offer) => server.api("POST", `/v1/hotels/${id}/reservations`, { offer, guest: { name: "Ada Guest" }, payment: "at_hotel" });
+export const book = (server, id, offer) => server.api("POST", `/v1/hotels/${id}/reservations`, { offer, guest: { name: "Ada Guest" }, payment_mode: "at_hotel" });
 
 // A partner that holds the offers in turn: one with `hold`, or with `requests` for `saturate`. It can be used for ten minutes.
 export async function partner(server, offers) {
