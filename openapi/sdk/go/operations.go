@@ -3413,8 +3413,9 @@ func (params *AgreePriceParams) query() url.Values {
 // AgreePrice: Agree a price.
 //
 // Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the
-// response shows the difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid,
-// which needs `refunds:write`, and a higher one is due at the hotel. 422 if it is the present price.
+// response shows the difference. With `dry_run` nothing else happens; without it, the token also needs
+// `refunds:write`. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422 if it is
+// the present price.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *FoliosAPI) AgreePrice(ctx context.Context, reservationID string, body *PriceAgreement, params *AgreePriceParams, options ...Option) (*Reservation, error) {

@@ -1772,10 +1772,10 @@ type Cluster struct {
 	Outage *ClusterOutage `json:"outage,omitempty"`
 	// Faults that the administrators are told about; empty when there are none
 	Problems []ClusterProblem `json:"problems"`
+	// Version of the program on the node that answers
+	ProgramVersion string `json:"program_version"`
 	// Overall state
 	State ClusterState `json:"state"`
-	// Version of the program on the node that answers
-	Version string `json:"version"`
 }
 
 // The status of automatic balancing.
@@ -1893,6 +1893,8 @@ type ClusterNode struct {
 	LinkAddress string `json:"link_address,omitempty"`
 	// Its name
 	Name string `json:"name"`
+	// Version of the program
+	ProgramVersion string `json:"program_version"`
 	// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
 	Quorum string `json:"quorum"`
 	// Number of replicas
@@ -1909,8 +1911,6 @@ type ClusterNode struct {
 	Unconnected []string `json:"unconnected"`
 	// Why it cannot be stopped safely, if so
 	UnsafeBecause string `json:"unsafe_because,omitempty"`
-	// Version of the program
-	Version string `json:"version"`
 	// Its zone
 	Zone string `json:"zone"`
 }

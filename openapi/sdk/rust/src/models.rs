@@ -2561,12 +2561,12 @@ pub struct Cluster {
     /// Faults that the administrators are told about; empty when there are none
     #[serde(rename = "problems")]
     pub problems: Vec<models::ClusterProblem>,
+    /// Version of the program on the node that answers
+    #[serde(rename = "program_version")]
+    pub program_version: String,
     /// Overall state
     #[serde(rename = "state")]
     pub state: models::ClusterState,
-    /// Version of the program on the node that answers
-    #[serde(rename = "version")]
-    pub version: String,
 }
 
 /// The status of automatic balancing.
@@ -2735,6 +2735,9 @@ pub struct ClusterNode {
     /// Its name
     #[serde(rename = "name")]
     pub name: String,
+    /// Version of the program
+    #[serde(rename = "program_version")]
+    pub program_version: String,
     /// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
     #[serde(rename = "quorum")]
     pub quorum: String,
@@ -2759,9 +2762,6 @@ pub struct ClusterNode {
     /// Why it cannot be stopped safely, if so
     #[serde(rename = "unsafe_because", skip_serializing_if = "Option::is_none")]
     pub unsafe_because: Option<String>,
-    /// Version of the program
-    #[serde(rename = "version")]
-    pub version: String,
     /// Its zone
     #[serde(rename = "zone")]
     pub zone: String,

@@ -9206,6 +9206,10 @@ class ClusterNode(Model):
     """
     Its name
     """
+    program_version: str
+    """
+    Version of the program
+    """
     quorum: str
     """
     The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
@@ -9237,10 +9241,6 @@ class ClusterNode(Model):
     unsafe_because: str | None = None
     """
     Why it cannot be stopped safely, if so
-    """
-    version: str
-    """
-    Version of the program
     """
     zone: str
     """
@@ -17446,13 +17446,13 @@ class Cluster(Model):
     """
     Faults that the administrators are told about; empty when there are none
     """
+    program_version: str
+    """
+    Version of the program on the node that answers
+    """
     state: Literal["healthy", "degraded", "unavailable"] | str
     """
     The state of a cluster.
-    """
-    version: str
-    """
-    Version of the program on the node that answers
     """
 
 

@@ -1686,8 +1686,8 @@ export class FoliosResource extends Resource {
    * Agree a price.
    *
    * Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
-   * difference; with `dry_run` nothing else happens. A lower price is refunded if it was paid, which needs `refunds:write`, and a
-   * higher one is due at the hotel. 422 if it is the present price.
+   * difference. With `dry_run` nothing else happens; without it, the token also needs `refunds:write`. A lower price is refunded if it
+   * was paid, and a higher one is due at the hotel. 422 if it is the present price.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */

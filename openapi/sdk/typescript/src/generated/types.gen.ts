@@ -2877,11 +2877,11 @@ export type Cluster = {
      * Faults that the administrators are told about; empty when there are none
      */
     problems: Array<ClusterProblem>;
-    state: ClusterState;
     /**
      * Version of the program on the node that answers
      */
-    version: string;
+    program_version: string;
+    state: ClusterState;
 };
 
 /**
@@ -3096,6 +3096,10 @@ export type ClusterNode = {
      */
     name: string;
     /**
+     * Version of the program
+     */
+    program_version: string;
+    /**
      * The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
      */
     quorum: string;
@@ -3124,10 +3128,6 @@ export type ClusterNode = {
      * Why it cannot be stopped safely, if so
      */
     unsafe_because?: string;
-    /**
-     * Version of the program
-     */
-    version: string;
     /**
      * Its zone
      */

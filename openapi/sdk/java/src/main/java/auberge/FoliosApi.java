@@ -16,8 +16,9 @@ public final class FoliosApi {
      * Agree a price.
      *
      * Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. {@code change} in the
-     * response shows the difference; with {@code dry_run} nothing else happens. A lower price is refunded if it was paid,
-     * which needs {@code refunds:write}, and a higher one is due at the hotel. 422 if it is the present price.
+     * response shows the difference. With {@code dry_run} nothing else happens; without it, the token also needs
+     * {@code refunds:write}. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422 if it is
+     * the present price.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */

@@ -32,9 +32,9 @@ public final class Cluster {
 
     @JsonProperty("problems") private List<ClusterProblem> problems;
 
-    @JsonProperty("state") private ClusterState state;
+    @JsonProperty("program_version") private String programVersion;
 
-    @JsonProperty("version") private String version;
+    @JsonProperty("state") private ClusterState state;
 
     /**
      * The node that answers
@@ -195,6 +195,19 @@ public final class Cluster {
     }
 
     /**
+     * Version of the program on the node that answers
+     */
+    public String programVersion() {
+        return programVersion;
+    }
+
+    /** Sets {@link #programVersion()}. */
+    public Cluster programVersion(String programVersion) {
+        this.programVersion = programVersion;
+        return this;
+    }
+
+    /**
      * Overall state
      */
     public ClusterState state() {
@@ -204,19 +217,6 @@ public final class Cluster {
     /** Sets {@link #state()}. */
     public Cluster state(ClusterState state) {
         this.state = state;
-        return this;
-    }
-
-    /**
-     * Version of the program on the node that answers
-     */
-    public String version() {
-        return version;
-    }
-
-    /** Sets {@link #version()}. */
-    public Cluster version(String version) {
-        this.version = version;
         return this;
     }
 }

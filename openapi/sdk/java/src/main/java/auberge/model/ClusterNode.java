@@ -25,6 +25,8 @@ public final class ClusterNode {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("program_version") private String programVersion;
+
     @JsonProperty("quorum") private String quorum;
 
     @JsonProperty("replica_count") private int replicaCount;
@@ -40,8 +42,6 @@ public final class ClusterNode {
     @JsonProperty("unconnected") private List<String> unconnected;
 
     @JsonProperty("unsafe_because") private String unsafeBecause;
-
-    @JsonProperty("version") private String version;
 
     @JsonProperty("zone") private String zone;
 
@@ -150,6 +150,19 @@ public final class ClusterNode {
     }
 
     /**
+     * Version of the program
+     */
+    public String programVersion() {
+        return programVersion;
+    }
+
+    /** Sets {@link #programVersion()}. */
+    public ClusterNode programVersion(String programVersion) {
+        this.programVersion = programVersion;
+        return this;
+    }
+
+    /**
      * The smallest quorum margin of its groups without it: {@code quorum 2/3}, or that it has no voter
      */
     public String quorum() {
@@ -250,19 +263,6 @@ public final class ClusterNode {
     /** Sets {@link #unsafeBecause()}. */
     public ClusterNode unsafeBecause(String unsafeBecause) {
         this.unsafeBecause = unsafeBecause;
-        return this;
-    }
-
-    /**
-     * Version of the program
-     */
-    public String version() {
-        return version;
-    }
-
-    /** Sets {@link #version()}. */
-    public ClusterNode version(String version) {
-        this.version = version;
         return this;
     }
 
