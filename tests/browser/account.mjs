@@ -144,7 +144,7 @@ export async function security() {
 
   // A copy of the data, and its erasure.
   const [copy] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download my data" }).click()]);
-  assert.equal(JSON.parse(readFileSync(await copy.path(), "utf8")).account.email, email);
+  assert.equal(JSON.parse(readFileSync(await copy.path(), "utf8")).user.email, email);
   await page.getByRole("link", { name: "Erase my data" }).click();
   await arrive(page, /\/account\/erase$/);
   await shoot(page, "erase");
