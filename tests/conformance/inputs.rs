@@ -172,6 +172,48 @@ async fn a_null_clears_what_is_nullable() {
     assert_eq!(result["problem"]["errors"][0]["pointer"], "/name", "{result}");
 }
 
+#[tokio::test]
+async fn a_change_keeps_the_absent_members_of_nested_objects() {
+    let server = test_support::TestServer::open().await;
+    let (admin, hotel) = (server.admin().await, format!("/v1/hotels/{}", server.hotel_id("river").await));
+    let change = async |path: &str, member: &str, changes: &[Value]| {
+        let mut last = Value::Null;
+        for one in changes {
+            last = admin.patch(path, &json!({ member: one })).await.expect(200).json();
+        }
+        last[member].take()
+    };
+    let iban = "DE89370400440532013000";
+    let changes = [json!({"iban": iban, "prefix": "R-"}), json!({"footer": "HRB 1", "prefix": null})];
+    assert_eq!(change(&hotel, "invoicing", &changes).await, json!({"iban": iban, "footer": "HRB 1"}));
+    let accounting =
+        change(&hotel, "accounting", &[json!({"client_number": 7}), json!({"chart": "skr04"})]).await;
+    assert_eq!((&accounting["client_number"], &accounting["chart"]), (&json!(7), &json!("skr04")));
+
+    let wrong =
+        json!({"accounting": {"client_number": null, "no_such": null}, "invoicing": {"iban": "DE00"}});
+    let refused = admin.patch(&hotel, &wrong).await.expect(400).json();
+    let mut pointers: Vec<_> =
+        refused["errors"].as_array().unwrap().iter().map(|one| one["pointer"].as_str()).collect();
+    pointers.sort_unstable();
+    assert_eq!(pointers, ["/accounting/client_number", "/accounting/no_such", "/invoicing/iban"].map(Some));
+
+    let room_type = &admin.get(&hotel).await.expect(200).json()["room_types"][0];
+    let ids = [&room_type["id"], &room_type["rate_plans"][0]["id"]].map(|id| id.as_str().unwrap());
+    let plan = format!("{hotel}/room-types/{}/rate-plans/{}", ids[0], ids[1]);
+    let cancellation = change(&plan, "cancellation", &[json!({"free_until_hours": 72})]).await;
+    assert_eq!((&cancellation["free_until_hours"], &cancellation["fee_percent"]), (&json!(72), &json!(50)));
+    let amounts = [json!({"1": 8000}), json!({"2": 9000})];
+    assert_eq!(change(&plan, "adult_amounts", &amounts).await, json!({"1": 8000, "2": 9000}));
+    assert_eq!(change(&plan, "adult_amounts", &[json!({"2": null})]).await, json!({"1": 8000}));
+
+    let extra = json!({"name": "Parking", "amount": 900, "per": "night", "tax": {"name": "Parking tax", "percent": 5}});
+    let extra = admin.post(&format!("{hotel}/extras"), &extra).await.expect(201).json();
+    let extra = format!("{hotel}/extras/{}", extra["id"].as_str().unwrap());
+    let city_tax = admin.get(&hotel).await.expect(200).json()["taxes"][0]["id"].take();
+    assert_eq!(change(&extra, "tax", &[json!({"id": city_tax})]).await["name"], "City tax");
+}
+
 /// The parameters in a source file that take a JSON body without the checks of an `input::Input`.
 fn unchecked_bodies(source: &str) -> Vec<&str> {
     static BODY: LazyLock<Regex> = LazyLock::new(|| {

@@ -34,6 +34,13 @@ async fn a_japanese_guest_books_pays_changes_dates_and_cancels() {
     );
     let path = format!("/v1/reservations/{}", text(&held["id"]));
     assert_eq!(partner.get(&path).await.expect(200).json(), held);
+    // A change of one member of the address keeps the others.
+    for name in [&json!("山田商事"), &invoice["name"]] {
+        let changed =
+            partner.patch(&path, &json!({"invoice_address": {"name": name}})).await.expect(200).json();
+        let address = &changed["invoice_address"];
+        assert_eq!((&address["name"], &address["vat_id"]), (name, &invoice["vat_id"]));
+    }
 
     partner.pay(&held, "pm_card_visa").await;
     let paid = partner.once(&held, "confirmed").await;

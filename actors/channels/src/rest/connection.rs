@@ -101,8 +101,15 @@ impl Api {
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
         let call = caller.call();
-        let new = api_types::changes(&change)?;
-        let expect = expected_version(if_match.0.as_ref())?;
+        let mut expect = expected_version(if_match.0.as_ref())?;
+        let mut new = <ConnectionSettings as input::Input>::blank();
+        // The changes are merged with the mapping as read here, so no other change may happen in between.
+        if change.0["mapping"].is_object() {
+            let stored = self.shared.call(&call, GetConnection { hotel, waits: false }).await?;
+            expect = expect.or(Some(stored.version));
+            new.mapping = stored.mapping.unwrap_or(new.mapping);
+        }
+        let new = api_types::patched(new, &change)?;
         let mapping = change.sent("mapping", new.mapping);
         if let Some(mapping) = &mapping {
             check_ids(mapping, &self.hotel(&call, hotel).await?).map_err(api_types::invalid)?;

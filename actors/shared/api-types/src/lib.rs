@@ -46,7 +46,7 @@ pub use refusal::{refused, refused_field};
 pub use restrictions::RatePlanRestriction;
 pub use retry::{claim_key, first_value};
 pub use review::{Review, ReviewAnswer, ReviewStatus};
-pub use schema::{Changed, Creation, Members, Schema, Update, changes, invalid};
+pub use schema::{Changed, Creation, Members, Schema, Update, changes, invalid, patched};
 pub use stay::{contract_date, date, stay};
 pub use terms::PaymentDue;
 pub use timeline::TimelineEntry;

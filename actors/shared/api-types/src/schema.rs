@@ -47,7 +47,14 @@ pub fn invalid(faults: Faults) -> ApiError {
 /// # Errors
 /// 400 with all its faults.
 pub fn changes<T: Record>(body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
-    let mut record = T::blank();
+    patched(T::blank(), body)
+}
+
+/// Applies the body of a `PATCH` to a record. A nested object needs its stored value here, because the body can have just a part of it.
+///
+/// # Errors
+/// 400 with all its faults.
+pub fn patched<T: Record>(mut record: T, body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
     let mut faults = Faults::default();
     input::patch(&mut record, &body.0, &mut faults);
     faults.or(record).map_err(invalid)
@@ -193,10 +200,13 @@ fn schema(shape: &Shape, usage: u8, registry: &mut Registry) -> MetaSchemaRef {
             max_items: Some(max),
             ..MetaSchema::new("array")
         },
-        Shape::Map(ref value) => MetaSchema {
-            additional_properties: Some(Box::new(schema(value, usage, registry))),
-            ..MetaSchema::new("object")
-        },
+        Shape::Map(ref value) => {
+            let mut value = schema(value, usage, registry);
+            if let (MetaSchemaRef::Inline(value), UPDATE) = (&mut value, usage) {
+                value.nullable = true;
+            }
+            MetaSchema { additional_properties: Some(Box::new(value)), ..MetaSchema::new("object") }
+        }
         Shape::Record { doc, members, .. } => match usage {
             UPDATE => record("Changes. Absent members are unchanged.", members, UPDATE, registry),
             READ if !differs(shape) => record(doc, members, CREATE, registry),
@@ -218,6 +228,7 @@ fn record(doc: &'static str, members: &[Member], usage: u8, registry: &mut Regis
         let inner = match usage {
             READ | FLAT => READ,
             UPDATE if is_changed(&member.shape) => INNER_UPDATE,
+            UPDATE if matches!(member.shape, Shape::Record { .. } | Shape::Map(_)) => UPDATE,
             _ => CREATE,
         };
         let mut own = schema(&member.shape, inner, registry);

@@ -56,10 +56,44 @@ fn set_each(
     }
 }
 
-/// Applies changes (RFC 7396, with whole members): absent members are unchanged, and null clears those that [can be](Member::is_nullable).
+/// Applies changes (RFC 7396). At any depth, absent members are unchanged, and null clears those that [can be](Member::is_nullable).
+/// A list is replaced as a whole.
 pub fn patch<T: Record>(record: &mut T, changes: &Value, faults: &mut Faults) {
-    let Some(object) = object(changes, faults) else { return };
-    assign(record, &changed(T::members(), object, faults), object, faults);
+    let Some(changes) = object(changes, faults) else { return };
+    let mut values = Map::new();
+    record.write_members(&mut values);
+    let members = changed(T::members(), changes, faults);
+    merge_members(&members, &mut values, changes, faults);
+    assign(record, &members, &values, faults);
+}
+
+/// Puts the changes of these members into `values`. A null stays, and is read as the member's default.
+fn merge_members(
+    members: &[&Member],
+    values: &mut Map<String, Value>,
+    changes: &Map<String, Value>,
+    faults: &mut Faults,
+) {
+    for member in members {
+        let value = values.entry(member.name).or_insert(Value::Null);
+        faults.at(member.name, |faults| *value = merged(&member.shape, value, &changes[member.name], faults));
+    }
+}
+
+fn merged(shape: &Shape, stored: &Value, changes: &Value, faults: &mut Faults) -> Value {
+    let Value::Object(object) = changes else { return changes.clone() };
+    let mut values = shape.readable(stored).as_object().cloned().unwrap_or_default();
+    match shape {
+        Shape::Record { members, .. } => {
+            merge_members(&changed(members, object, faults), &mut values, object, faults);
+        }
+        Shape::Map(_) => {
+            values.extend(object.clone());
+            values.retain(|_, value| !value.is_null());
+        }
+        _ => return changes.clone(),
+    }
+    values.into()
 }
 
 /// Gives a record that was read from `input` the stored values of the [kept](Member::is_kept) members that the input lacks.

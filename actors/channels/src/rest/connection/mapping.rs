@@ -14,7 +14,7 @@ use use_cases::connection::RoomPreview;
 #[derive(Input)]
 #[input(name = "ChannelConnection")]
 pub(super) struct ConnectionSettings {
-    /// Replaces the whole mapping. Its listing changes only while the connection is off.
+    /// The listing and its rooms. The listing changes only while the connection is off.
     pub mapping: Mapping,
     /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
     pub active: bool,

@@ -129,6 +129,12 @@ impl Entry for Extra {
     fn name(&self) -> &str {
         &self.name
     }
+
+    /// The id of another tax chooses that one, and keeps nothing of the present one.
+    fn patch(&mut self, changes: &Value, faults: &mut Faults) {
+        self.tax.take_if(|tax| changes["tax"]["id"].as_str().is_some_and(|id| id != tax.id));
+        input::patch(self, changes, faults);
+    }
 }
 
 impl Entry for Promotion {

@@ -185,9 +185,18 @@ impl Api {
         body: Unchecked<Update<ReservationUpdate>, true>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
-        let change = api_types::changes(&body)?;
         let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
+        // Nested objects are merged with the booker as read here, so no other change may happen in between.
+        let found = if body.0["guest"].is_object() || body.0["invoice_address"].is_object() {
+            Some(self.0.call(&call, GetReservation { reservation: id }).await?)
+        } else {
+            None
+        };
+        let expect = expected.or(found.as_ref().map(|found| found.version));
+        let invoice_address = found.as_ref().and_then(|found| found.booker.details.invoice.clone());
+        let change =
+            api_types::patched(ReservationUpdate { invoice_address, ..input::Input::blank() }, &body)?;
         let requests = body.sent("requests", change.requests);
         let mut details = DetailsChange {
             arrival: body.sent("arrival_time", change.arrival_time),
@@ -201,15 +210,8 @@ impl Api {
                 guest_names.push((number, stay.values.guest_name));
             }
         }
-        let (guest, expect) = match body.sent("guest", change.guest) {
-            None => (None, expected),
-            // The changed fields are merged with the guest as read here, so no other change may happen in between.
-            Some(guest) => {
-                let found = self.0.call(&call, GetReservation { reservation: id }).await?;
-                let guest = change_guest(&guest, found.booker.guest, &mut details);
-                (Some(guest), Some(expected.unwrap_or(found.version)))
-            }
-        };
+        let guest = body.sent("guest", change.guest).zip(found);
+        let guest = guest.map(|(guest, found)| change_guest(&guest, found.booker.guest, &mut details));
         let changed = self
             .0
             .call(&call, UpdateReservation { reservation: id, expect, guest, requests, details, guest_names })
