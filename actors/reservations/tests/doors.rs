@@ -6,7 +6,7 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::RoomId;
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 
 use crate::common::*;
 use crate::rooms::{clerk, with_rooms};
@@ -42,6 +42,11 @@ fn summary(bench: &ReservationBench) -> Vec<String> {
         format!("{kind} {} [{}]", stay.room.map_or("-".to_owned(), |room| room.1), doors.join(" "))
     };
     events(bench).into_iter().map(line).collect()
+}
+
+fn check_out_time(day: &str) -> Timestamp {
+    let hotel = hotel();
+    hotel.times.check_out.on(date(day), &jiff::tz::TimeZone::get(&hotel.time_zone).unwrap())
 }
 
 fn arrived() -> (ReservationBench, Vec<RoomId>, Reservation) {
@@ -85,13 +90,36 @@ fn a_planned_move_has_an_event_when_it_is_planned_and_on_its_day() {
     let [(_, planned)] = &events(&bench)[..] else { panic!("one event") };
     let [old, new] = &planned.doors[..] else { panic!("{planned:?}") };
     assert_eq!((old.nights.to, new.nights.from), (date(DAYS[1]), date(DAYS[2])));
-    assert!(old.opens_at < new.opens_at && new.opens_at < old.closes_at && old.closes_at < new.closes_at);
+    // At check-out time, so that neither door also opens for the guests before or after.
+    assert_eq!([old.closes_at, new.opens_at], [check_out_time(DAYS[2]); 2]);
     bench.advance_secs(24 * 3600);
     assert!(events(&bench).is_empty());
     bench.advance_secs(24 * 3600);
     assert_eq!(summary(&bench), ["stay.updated 2 [1 2]"]);
     bench.call(&clerk(), CheckOut::all(booked.id)).unwrap();
     assert!(events(&bench).iter().all(|(_, stay)| stay.doors.is_empty()));
+}
+
+#[test]
+fn only_an_assignment_for_tonight_moves_the_guests_at_once() {
+    let (bench, rooms, booked) = arrived();
+    let first_switch = || {
+        let (_, stay) = events(&bench).pop().expect("an event");
+        [stay.doors[0].closes_at, stay.doors[1].opens_at]
+    };
+    assign(&bench, &booked, Some(rooms[1]), Some(DAYS[1]));
+    let morning = at("2026-12-25T07:00:00Z");
+    bench.set_now(morning);
+    assign(&bench, &booked, Some(rooms[0]), Some(DAYS[2]));
+    assert_eq!(first_switch(), [check_out_time(DAYS[1]); 2]);
+    assign(&bench, &booked, Some(rooms[1]), Some(DAYS[2]));
+    assert_eq!(first_switch(), [check_out_time(DAYS[1]); 2]);
+    // The room that they were to get anyway, but now.
+    assign(&bench, &booked, Some(rooms[1]), None);
+    assert_eq!(first_switch(), [morning; 2]);
+    bench.advance_secs(60);
+    assign(&bench, &booked, Some(rooms[1]), None);
+    assert!(events(&bench).is_empty(), "a retry changes nothing");
 }
 
 #[test]

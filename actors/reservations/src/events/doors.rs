@@ -2,7 +2,7 @@
 //! has chosen its room. A room that automatic assignment can still change is no door.
 
 use contracts::events::{Door, StayProgress};
-use contracts::reservations::{Nights, Reservation, Room, State, Stay, StayStatus, TimelineEvent};
+use contracts::reservations::{Nights, Reservation, Room, State, Stay, StayState, StayStatus, TimelineEvent};
 use domain::{Date, HotelTimes, RoomId};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
@@ -56,27 +56,21 @@ impl LocalTime {
         }
     }
 
-    /// On the day of a move, guests have both doors from check-out time to check-in time, when no other guests have them.
+    /// A stay has one door at a time. A move is at check-out time, when the new room's last guests lose their door.
     fn door(&self, of: &Reservation, stay: &Stay, room: Room, nights: Nights) -> Door {
-        let check_in = |date| self.times.check_in.on(date, &self.zone);
         let check_out = |date| self.times.check_out.on(date, &self.zone);
-        // What staff does on the day itself takes effect at once.
-        let or_earlier = |planned: Timestamp, event, date| {
-            let done = of.time_for(stay.number, event);
-            let done = done.filter(|at| self.times.business_date(&self.zone, *at) == date);
-            done.map_or(planned, |at| at.min(planned))
-        };
+        // Whatever staff does on the day itself takes effect at once.
+        let moves_at =
+            |date| stay.moved.filter(|(day, _)| *day == date).map_or(check_out(date), |(_, at)| at);
         let (first, last) = (nights.from, nights.to.plus_days(1));
         let opens_at = if first == stay.check_in() {
-            or_earlier(check_in(first), TimelineEvent::CheckedIn, first)
+            let check_in = self.times.check_in.on(first, &self.zone);
+            let arrived = of.time_for(stay.number, TimelineEvent::CheckedIn);
+            arrived.filter(|_| stay.state == StayState::InHouse).map_or(check_in, |at| at.min(check_in))
         } else {
-            or_earlier(check_out(first), TimelineEvent::RoomAssigned, first)
+            moves_at(first)
         };
-        let closes_at = if last == stay.check_out() {
-            check_out(last)
-        } else {
-            or_earlier(check_in(last), TimelineEvent::RoomAssigned, last)
-        };
+        let closes_at = if last == stay.check_out() { check_out(last) } else { moves_at(last) };
         Door { room: room.id, number: room.number, nights, opens_at, closes_at }
     }
 }

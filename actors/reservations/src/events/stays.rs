@@ -33,7 +33,8 @@ pub(crate) fn publish(
     for (stay, status) in after.all_stays().chain(gone.map(|(old, _)| (old, StayStatus::Cancelled))) {
         let old = before.and_then(|before| before.all_stays().find(|(old, _)| old.number == stay.number));
         let was = old.map_or(StayStatus::Expected, |(_, was)| was);
-        let has_other_nights = || old.is_some_and(|(old, _)| !are_same_rooms(old, stay));
+        let has_other_nights =
+            || old.is_some_and(|(old, _)| !are_same_rooms(old, stay) || old.moved != stay.moved);
         let old_doors = before.zip(old).map(|(before, old)| periods(before, old)).unwrap_or_default();
         let has_other_doors = old_doors != periods(after, (stay, status));
         let was_in_house = was == StayStatus::InHouse;

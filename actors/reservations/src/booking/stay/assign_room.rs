@@ -150,6 +150,14 @@ fn plan(
         .filter(|left| state == StayState::InHouse && from == today && Some(*left) != request.room);
     let mut new = stay.clone();
     put_into(&mut new, room.as_ref(), from);
+    let last_room = stay.night(today.plus_days(-1)).map(|night| night.room);
+    let leaves_it =
+        state == StayState::InHouse && from == today && last_room.is_some_and(|last| last != request.room);
+    // The first time is kept, so that a retry changes nothing.
+    let has_moved = stay.moved.is_some_and(|(date, _)| date == today);
+    if leaves_it && !has_moved {
+        new.moved = Some((today, now));
+    }
     Ok(Move { reservation: before, old: stay, new, today, left, displaced })
 }
 

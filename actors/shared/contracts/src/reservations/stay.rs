@@ -36,6 +36,8 @@ pub struct Stay {
     pub guest_id: Option<domain::GuestId>,
     /// Whether staff chose its room. If so, automatic assignment does not move it.
     pub is_room_locked: bool,
+    /// The last move that staff entered on its own day: the first night in the new room, and when the guests got that room.
+    pub moved: Option<(Date, protocol::Timestamp)>,
     pub state: StayState,
     /// The number of people entered in the guest register for it. It is kept after the register entry is
     /// deleted.
@@ -265,6 +267,7 @@ impl Quote {
             guest_name: None,
             guest_id: None,
             is_room_locked: false,
+            moved: None,
             state: StayState::Expected,
             registered_people: 0,
             is_external: false,
