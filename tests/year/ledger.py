@@ -1,4 +1,4 @@
-"""The expected state of each booking, by the rules in docs/domain-model.md. Nothing here comes from the server."""
+"""The expected state of each booking, by the rules in docs/reference. Nothing here comes from the server."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field, replace

@@ -6,7 +6,7 @@ use domain::input::ImportLine;
 use input::{Faults, Record};
 use serde_json::{Value, json};
 
-const PAGE: &str = "../../../docs/countries.md";
+const PAGE: &str = "../../../docs/reference/countries.md";
 const MARK: &str = "<!-- The rest is generated from actors/shared/domain/src/country/table.rs. -->\n";
 
 #[test]

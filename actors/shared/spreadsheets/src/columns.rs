@@ -1,4 +1,4 @@
-//! The columns of an import. `docs/moving-in.md` describes them.
+//! The columns of an import. `docs/reference/import.md` describes them.
 
 use language::Locale;
 

@@ -1,5 +1,5 @@
-//! The customs and rules of each country, with which a hotel's set-up begins. They are no legal advice. `docs/countries.md` is generated
-//! from the table.
+//! The customs and rules of each country, with which a hotel's set-up begins. They are no legal advice. `docs/reference/countries.md`
+//! is generated from the table.
 //!
 //! Tourist taxes are set by towns, and the rate of meals often depends on how they are sold, so neither is here.
 
