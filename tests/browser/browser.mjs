@@ -1,6 +1,7 @@
 // Chromium, and what is checked on every page. The settings are environment variables (see mod.rs).
+import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
@@ -101,10 +102,15 @@ export function cutOptions(which) {
 // Every page is opened at both widths and in both colour schemes; `ALL_VIEWS=1` opens all four combinations.
 const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440, "dark"]] : [[390, "light"], [1440, "dark"]];
 
-// The pages that `REWRITE_PICTURES=1` saves for the README and the guides, with their names in docs/images.
+// The pages that `REWRITE_PICTURES=1` saves for the README and the manual, with their names in docs/images. It needs `pngquant`.
 const PICTURES = {
   home: "home", change: "change", "day-changed": "booking-japanese", "operate-killed": "operate",
   "wedding-today": "desk-today", "wedding-bill": "desk-booking", "day-rates": "desk-rates", "desk-chart": "desk-chart",
+  "setup-rooms": "setup-rooms", "setup-payments": "setup-payments", "setup-done": "setup-check", "desk-import": "desk-import",
+  "site-home": "website", "day-staff": "desk-staff", "desk-new": "desk-new", "desk-bill": "desk-panel", "desk-move": "desk-swap",
+  "mistakes-excess": "desk-payment", "mistakes-void": "desk-void", "desk-invoice": "desk-invoice", "wedding-account": "desk-company",
+  "wedding-block": "desk-block", "wedding-guest": "desk-guest", "desk-housekeeping": "desk-housekeeping", "desk-tasks": "desk-tasks",
+  "desk-reports": "desk-reports", "desk-channel-mapping": "desk-beds24",
 };
 
 // Checks that the page is not wider than the window, and that it is accessible in one of the views, because axe is slow. With
@@ -125,7 +131,9 @@ export async function shoot(page, name) {
   await colours(page, "light");
   if (REWRITE_PICTURES && PICTURES[name]) {
     const path = fileURLToPath(new URL(`../../docs/images/${PICTURES[name]}.png`, import.meta.url));
-    await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 900 } });
+    const input = await page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 900 } });
+    // With a palette, the file has a third of the size.
+    writeFileSync(path, execFileSync("pngquant", ["--strip", "-"], { input }));
   }
   const heading = await page.locator("h1").count();
   assert.equal(heading, 1, `${name} has ${heading} first headings`);

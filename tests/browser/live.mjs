@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, browser, expectComplaints, notice, shoot } from "./browser.mjs";
-import { save } from "./forms.mjs";
+import { fill as fillSettings, save } from "./forms.mjs";
 import { bankField, card, checkout, confirmed, inDays, search, who } from "./steps.mjs";
 
 const { BANK_URL, DOWNLOADS, S3_ENDPOINT, S3_KEY_ID, S3_SECRET, S3_TARGET, SERVER_URL, SET_UP_LINK, SMTP_PORT } = process.env;
@@ -50,10 +50,12 @@ export async function setUp() {
   await save(page, { name: "Gasthof Sonne", address: "Dorfstraße 1", postcode: "6020", city: "Innsbruck", contact: "desk@inn.example" });
   assert.equal(await page.locator("#f-language").inputValue(), "de");
   await save(page, { language: "en" });
-  await save(page, {
+  await fillSettings(page, {
     "room_types.0.name": "Double room", "room_types.0.numbers": "1-4",
-    "room_types.1.name": "Single room", "room_types.1.sleeps": "1", "room_types.1.numbers": "4, 5",
+    "room_types.1.name": "Single room", "room_types.1.sleeps": "1", "room_types.1.numbers": "5, 6",
   });
+  await shoot(page, "setup-rooms");
+  await save(page, { "room_types.1.numbers": "4, 5" });
   await page.getByText("Room 4 is listed twice").waitFor();
   await save(page, { "room_types.1.numbers": "5, 6" });
   await save(page, { "taxes.0.percent": "10" });

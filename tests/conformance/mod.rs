@@ -13,6 +13,7 @@ mod documents;
 mod folders;
 mod inputs;
 mod links;
+mod manual;
 mod names;
 pub(crate) mod operations;
 mod parity;

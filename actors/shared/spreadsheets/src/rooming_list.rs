@@ -17,7 +17,7 @@ use crate::values::{CHILD_AGE, CHILDREN_MAX, date, room_type};
 use crate::vocabulary::plain;
 use crate::{LineError, Upload, formula};
 
-/// Each column with its [plain] headings in the languages of the desk. Others are ignored. `docs/front-desk.md` describes them.
+/// Each column with its [plain] headings in the languages of the desk. Others are ignored. `docs/hotel/groups.md` describes them.
 const COLUMNS: [(&str, &str); 11] = [
     (
         "name",
