@@ -8,8 +8,8 @@ use test_support::{BackgroundProcess, eventually, free_port, pdf_text, read_mail
 
 /// The address in the documents. Each test replaces it with a free one.
 const DOCUMENTED_ADDRESS: &str = "127.0.0.1:8080";
-/// The path of a release build. Here it is a link to the binary under test.
-const PROGRAM: &str = "target/release/auberge";
+/// The name of a release's archive, and of the folder in it. Here it has a link to the binary under test.
+const RELEASE: &str = concat!("auberge-", env!("CARGO_PKG_VERSION"), "-x86_64-linux");
 
 #[tokio::test]
 async fn the_readme_starts_a_server_and_finds_hotels() {
@@ -23,6 +23,8 @@ async fn the_readme_starts_a_server_and_finds_hotels() {
 #[tokio::test]
 async fn the_tutorial_books_a_room_that_survives_a_crash() {
     let Some(mut reader) = Reader::new() else { return };
+    // The tutorial needs the program on the `PATH`, and links to the README for that.
+    reader.run(&reader.blocks("README.md")[0]).await;
     let output = reader.follow("docs/getting-started.md").await;
 
     assert_eq!(reader.starts, 2, "the server is started again after the crash");
@@ -74,9 +76,14 @@ impl Reader {
         );
 
         let directory = tempfile::tempdir().unwrap();
-        let program = directory.path().join(PROGRAM);
-        std::fs::create_dir_all(program.parent().unwrap()).unwrap();
-        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_auberge"), program).unwrap();
+        let folder = directory.path().join(RELEASE);
+        std::fs::create_dir(&folder).unwrap();
+        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_auberge"), folder.join("auberge")).unwrap();
+        let packed = Command::new("tar")
+            .args(["--remove-files", "-czf", &format!("{RELEASE}.tar.gz"), RELEASE])
+            .current_dir(directory.path())
+            .status();
+        assert!(packed.unwrap().success());
         // Makes every HTTP error fail its block.
         std::fs::write(directory.path().join(".curlrc"), "fail\nshow-error\n").unwrap();
         std::fs::write(directory.path().join("variables.sh"), "").unwrap();
@@ -89,15 +96,20 @@ impl Reader {
         self.directory.path()
     }
 
+    /// The shell blocks of a document.
+    fn blocks(&self, document: &str) -> Vec<String> {
+        let text = std::fs::read_to_string(workspace().join(document)).unwrap();
+        let text = text.replace(DOCUMENTED_ADDRESS, &self.address);
+        let blocks =
+            text.split("```sh\n").skip(1).map(|rest| rest.split_once("```").expect("the block is closed"));
+        blocks.map(|(block, _)| block.to_owned()).collect()
+    }
+
     /// Runs all shell blocks of a document in order, and returns their output.
     async fn follow(&mut self, document: &str) -> String {
-        let text = std::fs::read_to_string(workspace().join(document)).unwrap();
         let mut output = String::new();
-        for rest in text.split("```sh\n").skip(1) {
-            let (block, _) = rest.split_once("```").expect("the block is closed");
-            let block =
-                block.replace("cargo run --release --", PROGRAM).replace(DOCUMENTED_ADDRESS, &self.address);
-            if block.starts_with(&format!("{PROGRAM} serve")) {
+        for block in self.blocks(document) {
+            if block.starts_with("auberge serve") {
                 self.serve(&block).await;
             } else if block.trim() == "tests/run" {
                 // Running it would run this test again.
@@ -116,7 +128,7 @@ impl Reader {
                 .await;
         }
         self.starts += 1;
-        let mut command = self.shell(&format!("exec {block}"));
+        let mut command = self.shell(&format!(". ./variables.sh\nexec {block}"));
         command.env("AUBERGE_HTTP__ADDRESS", &self.address);
         let mut server = BackgroundProcess::start(&mut command, &self.path().join("server.log"));
         let ready = server.wait_for_log(&format!("Auberge is ready at http://{}/", self.address)).await;
