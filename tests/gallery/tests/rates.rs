@@ -68,3 +68,29 @@ async fn a_rate_plan_names_the_calendar_prices_that_override_it_and_clears_them(
     let left: Vec<_> = nights.iter().map(|(_, night, _)| (night.prices.len(), night.min_stay)).collect();
     assert_eq!(left, [(0, 2), (0, 2), (0, 0), (1, 2)]);
 }
+
+#[tokio::test]
+async fn a_change_since_the_preview_is_not_overwritten_however_many_have_followed_it() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let room_type = site.as_partner(GetHotel { hotel }).await.room_types[0].id;
+    let day = Date((site.as_partner(GetHotelTime { hotel }).await.seconds() / 86_400) as i32 + 200);
+    let night = |days| Nights { from: day.plus_days(days), to: day.plus_days(days) };
+    let (mut browser, path) = (site.browser(), format!("/desk/{hotel}/rates"));
+    sign_in(&mut browser, STAFF_EMAIL, &path).await;
+    let (from, room) = (day.to_string(), room_type.to_string());
+    let preview = browser.get(&format!("{path}?from={from}&room={room}&min_stay=3")).await;
+    // More than the page lists. Only the first is of the same night.
+    for days in 0..10 {
+        let change = CalendarChange { min_stay: Some(2), ..CalendarChange::default() };
+        site.as_administrator(SetCalendar::one(hotel, room_type, night(days), change)).await;
+    }
+    let csrf = preview.hidden("csrf");
+    let mut seen = preview.hidden("seen");
+    for expected in [2, 3] {
+        let fields = [("csrf", &*csrf), ("from", &from), ("room", &room), ("min_stay", "3"), ("seen", &seen)];
+        browser.post(&path, &fields).await;
+        let nights = site.as_administrator(GetCalendar { hotel, room_type, nights: night(0) }).await;
+        assert_eq!(nights[0].1.min_stay, expected);
+        seen = browser.get(&path).await.hidden("seen");
+    }
+}

@@ -4,8 +4,8 @@ mod edit;
 mod log;
 
 use contracts::reservations::{
-    CalendarEdit, CalendarNight, GetBlockedRooms, GetCalendar, ListCalendarChanges, Nights, SetCalendar,
-    UndoCalendarChange,
+    CalendarEdit, CalendarNight, GetBlockedRooms, GetCalendar, GetCalendarVersion, ListCalendarChanges,
+    Nights, SetCalendar, UndoCalendarChange,
 };
 use contracts::scope;
 use domain::{Date, RoomType, RoomTypeId};
@@ -124,6 +124,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let on_sale: Vec<_> = desk.hotel.room_types.iter().filter(|room| room.active).collect();
     let room = on_sale.iter().find(|one| Some(one.id) == room).or(on_sale.first()).copied();
     let (mut form, mut edit) = edit::read(&context, &desk, (from, room), fields)?;
+    // Read before the calendars, so that the turn refuses the edits if anything is saved after the checks below.
+    let mut expect = None;
+    if context.is_posted() {
+        expect = Some(client.call(&desk.call, GetCalendarVersion { hotel }).await?);
+    }
     let planned = plan(&context, &desk, &mut form, edit.as_ref()).await?;
     edit = edit.filter(|_| planned.is_some());
     // The calendar moves to a change that it would not show.
@@ -133,11 +138,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let changes = client.call(&desk.call, ListCalendarChanges { hotel, limit: CHANGES }).await?;
     if let (true, Some(edit), Some(edits)) = (context.is_posted(), &edit, edits) {
         // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
-        let request =
-            SetCalendar { allows_zero_price: form.value.allow_zero_price, ..SetCalendar::new(hotel, edits) };
+        let allows_zero_price = form.value.allow_zero_price;
+        let request = SetCalendar { expect, allows_zero_price, ..SetCalendar::new(hotel, edits) };
         let mut unseen =
             changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
-        if unseen.any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to) {
+        // The list has only the latest changes. One that has dropped out of it may be of these nights.
+        let has_gap =
+            form.value.seen.zip(changes.last()).is_some_and(|(seen, oldest)| oldest.number - 1 > seen);
+        if has_gap
+            || unseen
+                .any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to)
+        {
             context.flash("heed", text!(locale, "desk-calendar-conflict"));
         } else if form.send(&context, &desk.call, request).await?.is_some() {
             context.flash("", text!(locale, "desk-calendar-updated"));
