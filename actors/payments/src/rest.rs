@@ -17,7 +17,8 @@ use std::sync::Arc;
 use api_types::{Body, scope};
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
-    ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund, RetryRefund, SettleRefund,
+    ListReservationPayments, PaymentCursor, PaymentPage, RefundTerms, RequestRefund, RetryRefund,
+    SettleRefund,
 };
 use domain::{PaymentId, ReservationId};
 use edge::{
@@ -279,7 +280,8 @@ impl Api {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
-        let RefundCreate { amount, reason, beyond_credit, payment_method, line_numbers } = new.0;
+        let RefundCreate { amount, terms, line_numbers } = new.0;
+        let RefundTerms { reason, beyond_credit, payment_method } = terms;
         let method = self.hotel_method(&call, payment, payment_method).await?;
         let request = RequestRefund { payment, amount, reason, method, expect: None };
         let choice = RefundChoice { beyond_credit, lines: line_numbers, expect };

@@ -11,8 +11,8 @@ use std::sync::Arc;
 use api_types::{Body, Update, invalid, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
-    Account, GetOwnAccount, ListAccounts, MailLink, NewPassword, Refusal, ResendVerification, UpdateProfile,
-    VerifyEmail,
+    Account, GetOwnAccount, ListAccounts, MailLink, NewPassword, PasswordResetCreate, Refusal,
+    ResendVerification, UpdateProfile, VerifyEmail,
 };
 use edge::{
     ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, NoContent, Page, Problem,
@@ -29,8 +29,8 @@ use use_cases::accounts::{AccountError, Accounts, call_anonymously};
 use visitor::attempts::AttemptLimits;
 
 use self::bodies::{
-    EmailChange, EmailVerify, PasswordChange, PasswordResetConfirm, PasswordResetCreate, Registration, User,
-    UserClose, UserCreate, UserUpdate,
+    EmailChange, EmailVerify, PasswordChange, PasswordResetConfirm, Registration, User, UserClose,
+    UserCreate, UserUpdate,
 };
 
 edge::problems! {
@@ -126,7 +126,9 @@ fn failed(failure: Failure<Refusal>) -> ApiError {
 
 fn account_failed(error: AccountError) -> ApiError {
     match error {
-        AccountError::WrongPassword => Problem::new(&WRONG_PASSWORD).field("/password", "is wrong").into(),
+        AccountError::WrongPassword => {
+            Problem::new(&WRONG_PASSWORD).field("/password", "wrong-password", "is wrong").into()
+        }
         AccountError::FactorRequired => {
             ApiError::forbidden("This account has a second factor: change its address on the account page.")
         }

@@ -38,7 +38,7 @@ async fn a_wrong_payment_is_voided_and_an_excess_is_paid_out() {
     let page = submit(&mut browser, &page.body, &pay, &[("method", "cash")]).await;
     site.as_administrator(RecordCash { hotel: party.hotel, kind: CashKind::Count, amount: 0, reason: None })
         .await;
-    let page = submit(&mut browser, &page.body, &method, &[("method", "card_terminal")]).await;
+    let page = submit(&mut browser, &page.body, &method, &[("payment_method", "card_terminal")]).await;
     assert!(page.has(">Voided<") && page.has("Wrong payment method"), "{}", page.body);
     assert_eq!(balance().await, 0);
     assert!(submit(&mut browser, &page.body, "/cash/reverse", &[]).await.has("The entry is reversed."));

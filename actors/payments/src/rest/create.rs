@@ -46,14 +46,15 @@ impl Api {
         &self,
         call: &Call,
         payment: PaymentId,
-        code: Option<PaymentMethodCode>,
+        code: Option<String>,
     ) -> Result<Option<HotelMethod>, ApiError> {
-        let Some(code) = code else { return Ok(None) };
+        let Some(code) = code.map(PaymentMethodCode) else { return Ok(None) };
         if let Some(method) = code.built_in() {
             return Ok(Some(method));
         }
         let hotel = self.call(&call.preliminary(), GetPayment { payment }).await?.hotel;
-        let hotel = hotel.ok_or_else(|| ApiError::unprocessable(METHOD, "the payment has no hotel"))?;
+        let hotel =
+            hotel.ok_or_else(|| ApiError::unprocessable(METHOD, "not-listed", "the payment has no hotel"))?;
         code.of(&self.hotel(call, hotel).await?, METHOD).map(Some)
     }
 
@@ -68,7 +69,8 @@ impl Api {
             let named =
                 named.filter(|(one, _)| payer.is_none_or(|payer| payer == found.payer_of_invoice(one)));
             let why = "must be a valid invoice of the reservation and the payer";
-            let (one, _) = named.ok_or_else(|| ApiError::unprocessable("/invoice_id", why))?;
+            let (one, _) =
+                named.ok_or_else(|| ApiError::unprocessable("/invoice_id", "unknown-invoice", why))?;
             payer = Some(found.payer_of_invoice(one));
             // Use the amount invoiced as due, not the open balance, which would differ if the request were
             // repeated.

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use api_types::{Body, Money, scope};
 use contracts::payments::{
-    self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
-    ResolveFinding,
+    self, FindingDetails, FindingResolve, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX,
+    PaymentCursor, ResolveFinding,
 };
 use contracts::reservations::BookingNumber;
 use domain::PaymentId;
@@ -16,7 +16,6 @@ use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 use tokio::time::{Instant, timeout_at};
 
-use super::requests::FindingResolve;
 use super::{ApiSettings, Tag, failed};
 use crate::affected_booking;
 use crate::bank::Booking;

@@ -1,10 +1,11 @@
 //! The bodies of requests.
 
-use api_types::{Payer, PaymentMethodCode};
-use contracts::reservations::{BeyondCredit, NAMED_LINES_MAX, REASON_CHARS_MAX, is_web_url};
+use api_types::Payer;
+use contracts::payments::RefundTerms;
+use contracts::reservations::{LineNumbers, Reason, is_web_url};
 use domain::input::{Amount, MethodCode, PositiveAmount};
 use domain::{Date, InvoiceId, ReservationId};
-use input::{Code, Faults, Input, Int, List, Shape, Text, Value, text_form};
+use input::{Code, Faults, Input, Shape, Value, text_form};
 
 /// A payment to start.
 #[derive(Input)]
@@ -61,16 +62,11 @@ pub(super) struct RefundCreate {
     /// In minor units of the payment's currency; by default all that is left.
     #[input(Option<PositiveAmount>)]
     pub amount: Option<i64>,
-    /// The reason, which the guest reads.
-    #[input(Text<0, REASON_CHARS_MAX>, sparse)]
-    pub reason: String,
-    /// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there are `line_numbers`.
-    pub beyond_credit: Option<BeyondCredit>,
-    /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
-    pub payment_method: Option<PaymentMethodCode>,
+    #[input(flatten)]
+    pub terms: RefundTerms,
     /// The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by default all that is left
     /// of them. Without them, it lowers the payer's nights first.
-    #[input(List<Int<1, { u32::MAX as i64 }>, 1, NAMED_LINES_MAX>, sparse)]
+    #[input(LineNumbers, sparse)]
     pub line_numbers: Vec<u32>,
 }
 
@@ -78,22 +74,12 @@ pub(super) struct RefundCreate {
 #[derive(Input)]
 pub(super) struct RefundSettle {
     /// For example `Bank transfer of 24 November`.
-    #[input(Text<1, REASON_CHARS_MAX>)]
+    #[input(Reason)]
     pub note: String,
     /// The way in which the money went out, for the books: not `card`. By default that of a payment at the hotel, or else
     /// `bank_transfer`.
-    pub payment_method: Option<PaymentMethodCode>,
-}
-
-/// Why a payment is voided.
-#[derive(Input)]
-pub(super) struct PaymentVoid {
-    /// The reason, for staff.
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    pub reason: String,
-    /// The right method, if only that was wrong: not `card`. A new payment with the same amount, payer, invoice and value date then
-    /// takes this one's place, and gets a receipt of its own.
-    pub payment_method: Option<PaymentMethodCode>,
+    #[input(Option<MethodCode>)]
+    pub payment_method: Option<String>,
 }
 
 /// Credit that moves to another reservation.
@@ -118,14 +104,6 @@ pub(super) enum DisputeOutcome {
 pub(super) struct DisputeDecision {
     /// As the bank's dashboard shows it.
     pub outcome: DisputeOutcome,
-}
-
-/// The action that staff took to resolve a difference.
-#[derive(Input)]
-pub(super) struct FindingResolve {
-    /// For example `Second charge refunded at the bank on 24 November`.
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    pub note: String,
 }
 
 /// The bank's id of a card, or a method of the hotel.

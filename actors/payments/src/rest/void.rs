@@ -1,13 +1,13 @@
 //! Voiding a payment, and moving its credit.
 
 use api_types::{Body, scope};
-use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
+use contracts::payments::{CheckRefund, GetPayment, PaymentVoid, VoidPayment};
 use contracts::reservations::MoveCredit;
 use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 
-use super::requests::{CreditMove, PaymentVoid};
+use super::requests::CreditMove;
 use super::{Api, Payment, Tag, not_made, not_started};
 
 /// The operations.

@@ -135,7 +135,7 @@ pub use books::{
 };
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
-    CalendarOutcome, GetCalendar, GetCalendarVersion, Nights, RestrictionsChange, SetCalendar,
+    CalendarOutcome, CalendarRooms, GetCalendar, GetCalendarVersion, Nights, RestrictionsChange, SetCalendar,
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use cash_book::{
@@ -143,8 +143,8 @@ pub use cash_book::{
     CashRefusal, GetCashDay, RecordCash, ReverseCashEntry, TransferredCashEntry,
 };
 pub use change::{
-    AddStays, AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation,
-    Changes, PendingChange, PreviewChange, PreviewPrice, StayChange, WithdrawChange,
+    AddStays, AgreedPrice, AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay,
+    ChangedReservation, Changes, PendingChange, PreviewChange, PreviewPrice, StayChange, WithdrawChange,
 };
 pub use channel_values::cleaned_requests;
 pub use collection::{
@@ -238,14 +238,15 @@ pub use lost_period::{CloseLostPeriod, HotelLoss, ReportLoss};
 pub use mandate::Mandate;
 pub use message::{
     GuestMessage, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal, MessageStatus,
-    SUBJECT_CHARS_MAX, SendKeys, SendMessage,
+    MessageSubject, MessageText, SUBJECT_CHARS_MAX, SendKeys, SendMessage,
 };
 pub use money_input::{
-    CashEntryCreate, CompanyTransfer, CompanyWriteOffCreate, EntryNumber, ManualCashKind, SaleReverse,
+    CashEntryCreate, CompanyInvoiceCreate, CompanyPaymentCreate, CompanyTransfer, CompanyWriteOffCreate,
+    EntryNumber, ManualCashKind, PaymentLinkCreate, PaymentReference, SaleReverse, SavedCardCharge,
 };
 pub use night_set::NightSet;
-pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
-pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
+pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, NoteText};
+pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber, TypedBookingNumber};
 pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
@@ -271,8 +272,8 @@ pub use post_line::{
     REASON_CHARS_MAX, ReverseLine,
 };
 pub use posting_input::{
-    ChargeInput, DiscountInput, LineNumber, LineNumbers, ListedItemInput, ReasonInput, TaxWaiverInput,
-    WriteOffInput,
+    ChargeInput, DiscountInput, LineNumber, LineNumbers, ListedItemInput, Reason, ReasonInput, RefundExplain,
+    TaxWaiverInput, WriteOffInput,
 };
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
@@ -309,8 +310,8 @@ pub use rooming_list::{
     BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
 };
 pub use sale::{
-    GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, SALE_PAGE_MAX,
-    SALE_QUANTITY_MAX, Sale, SaleLine, SaleRefusal, SaleReversal,
+    GetSale, ListChangedSales, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX,
+    SALE_PAGE_MAX, SALE_QUANTITY_MAX, Sale, SaleLine, SaleRefusal, SaleReversal,
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
@@ -601,6 +602,7 @@ protocol::contract! {
         GetCashDay,
         GetSale,
         ListSales,
+        ListChangedSales,
         GetAri,
         ListHeadCounts,
         PreviewPrice,

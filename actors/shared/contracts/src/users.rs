@@ -9,13 +9,15 @@ mod security_log;
 mod staff;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
-pub use entered::{AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName, check_hotel_ids};
+pub use entered::{
+    AccountEmail, CurrentPassword, LanguageTag, NewPassword, PasswordResetCreate, PersonName, check_hotel_ids,
+};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };
 pub use privacy::{
     ApplyRetention, DataSubject, Erase, Erasure, FindDataSubject, ListErasures, ListUnverified, Person,
-    RecordExport,
+    PrivacyRequest, RecordExport,
 };
 pub use second_factor::{
     DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,

@@ -162,7 +162,7 @@ pub struct Hotel {
     #[input(List<MailTexts, 0, 10>, sparse, kept)]
     pub mail_texts: Vec<MailTexts>,
     /// The items that staff posts to bills, in the order of their buttons at the desk. Omitted if there are none.
-    #[input(List<Article, 0, 60>, sparse, kept)]
+    #[input(List<Article, 0, { Hotel::ARTICLES_MAX }>, sparse, kept)]
     pub articles: Vec<Article>,
     /// The payment methods that it takes beside `cash`, `card_terminal` and `bank_transfer`. Omitted if there are none.
     #[input(List<NamedMethod, 0, { Hotel::PAYMENT_METHODS_MAX }>, sparse, kept)]
@@ -198,6 +198,8 @@ impl Hotel {
 
     /// The most room types that are on sale or in one input.
     pub const ROOM_TYPES_MAX: usize = 50;
+    /// The most articles on the price list.
+    pub const ARTICLES_MAX: usize = 60;
     pub const PAYMENT_METHODS_MAX: usize = 20;
 
     /// See [`Self::cash_payments`].

@@ -4,7 +4,7 @@ use input::{Input, Int, Text};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::input::{Bic, Iban, NumberPrefix};
+use crate::input::{Bic, Iban, NumberPrefix, PaymentDays};
 
 /// The seller's details and terms on invoices. The address and the VAT id are the hotel's.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -27,7 +27,7 @@ pub struct Invoicing {
     #[input(Option<Bic>)]
     pub bic: Option<String>,
     /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
-    #[input(Option<Int<0, 180>>)]
+    #[input(Option<PaymentDays>)]
     pub payment_days: Option<u8>,
     /// Legal notices, such as the entry in the trade register.
     #[input(Option<Text<1, 500>>)]

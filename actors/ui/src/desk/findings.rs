@@ -1,12 +1,12 @@
 //! The differences from the bank that wait for staff.
 
 use contracts::payments::{
-    BookedRooms, FindingDetails, FindingKind, RequestRefund, ResolveFinding, rooms_text,
+    BookedRooms, FindingDetails, FindingKind, FindingResolve, RequestRefund, ResolveFinding, rooms_text,
 };
-use contracts::reservations::{BookingNumber, REASON_CHARS_MAX};
+use contracts::reservations::BookingNumber;
 use contracts::scope;
 use domain::PaymentId;
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -79,8 +79,8 @@ pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails)
 #[derive(Clone, Input)]
 struct Resolution {
     payment: PaymentId,
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    note: String,
+    #[input(flatten)]
+    action: FindingResolve,
 }
 
 #[derive(Clone, Input)]
@@ -91,7 +91,7 @@ struct LostPayment {
 #[handler]
 pub(super) async fn resolve(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
-    let Resolution { payment, note } = Form::of_button(&context, &fields)?;
+    let Resolution { payment, action: FindingResolve { note } } = Form::of_button(&context, &fields)?;
     let result = context.client().call(&desk.call, ResolveFinding { payment, note }).await;
     let done = result.map(|_| text!(context.locale, "desk-saved"));
     outcome::redirect(&mut context, done, &desk.href(""))

@@ -16,9 +16,9 @@ pub(super) fn choices(locale: Locale, methods: impl Iterator<Item = HotelMethod>
     methods.map(|method| Choice::new(method.as_str(), method_name(locale, method))).collect()
 }
 
-/// The method in a form's field; `None` if it is empty.
-pub(super) fn chosen(hotel: &Hotel, code: &str) -> Result<Option<HotelMethod>, PageError> {
-    if code.is_empty() { Ok(None) } else { hotel.method(code).map(Some).ok_or(PageError::BadRequest) }
+/// The method in a form's field, if it has one.
+pub(super) fn chosen(hotel: &Hotel, code: Option<&str>) -> Result<Option<HotelMethod>, PageError> {
+    code.map(|code| hotel.method(code).ok_or(PageError::BadRequest)).transpose()
 }
 
 /// The amount in cash that settles `amount`, if that is another one.

@@ -13,8 +13,9 @@ use std::time::Duration;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    BookForGuest, BookingNumber, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails,
-    GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation, Status,
+    AgreedPriceUnit, BookForGuest, BookingNumber, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest,
+    GuestDetails, GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation,
+    Status,
 };
 use contracts::scope;
 use domain::input::{Amount, Email, Name, Phone};
@@ -27,7 +28,7 @@ use serde::Serialize;
 use visitor::attempts::AttemptRefused;
 
 use self::offer::{OfferRow, plans, row};
-use self::price::{Agreed, Per, Total, owed_by_guest, price};
+use self::price::{Agreed, Total, owed_by_guest, price};
 use super::booking::portal::{self, Entry, PortalView};
 use super::frame::{Desk, Section};
 use super::words;
@@ -58,7 +59,7 @@ struct Booking {
     requests: Option<String>,
     #[input(Option<Amount>)]
     agreed_price: Option<i64>,
-    agreed_per: Option<Per>,
+    agreed_per: Option<AgreedPriceUnit>,
     #[input(default)]
     day_use: bool,
     room: Option<RoomId>,
@@ -78,7 +79,7 @@ struct Booking {
 
 impl Booking {
     fn agreed(&self) -> Option<Agreed> {
-        Some(Agreed { amount: self.agreed_price?, per: self.agreed_per.unwrap_or(Per::Night) })
+        Some(Agreed { amount: self.agreed_price?, per: self.agreed_per.unwrap_or_default() })
     }
 }
 

@@ -2,10 +2,9 @@
 
 use contracts::reservations::{BookingNumber, ErasureObstacle, GuestRecord, GuestReservation, Payer};
 use contracts::scope;
-use contracts::users::Person;
-use domain::input::Email;
-use domain::{GuestId, ReservationId};
-use input::{Input, Text};
+use contracts::users::PrivacyRequest;
+use domain::ReservationId;
+use input::Input;
 use personal_data::{Kept, KeptKind, Obstacle, Records};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -15,17 +14,9 @@ use crate::kit::download::export_file;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
 #[derive(Clone, Input)]
-struct PrivacyRequest {
-    #[input(Option<Email>)]
-    email: Option<String>,
-    /// Instead of an address, from the page of a guest or from the search in the register.
-    guest_id: Option<GuestId>,
-    /// One of several people at the address.
-    #[input(Text<0, 120>, default)]
-    name: String,
-    /// All of them.
-    #[input(default)]
-    all: bool,
+struct PrivacyForm {
+    #[input(flatten)]
+    request: PrivacyRequest,
     /// Without one, the data is only looked up.
     action: Option<Action>,
     #[input(default)]
@@ -89,17 +80,15 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let desk = Desk::of(&mut context, scope::PRIVACY_WRITE).await?;
     let data = context.personal_data();
     let locale = context.locale;
-    let mut form = Form::new(&context);
+    let mut form = Form::<PrivacyForm>::new(&context);
     let mut found = None;
     let mut kept = Vec::new();
     let mut people = Vec::new();
     let mut is_for_all = false;
-    if let Some(request) = form.submitted(&context, &fields)? {
-        let PrivacyRequest { email, guest_id, name, all, action, confirmed } = request;
-        let name = Some(name).filter(|name| !name.is_empty());
+    if let Some(PrivacyForm { request, action, confirmed }) = form.submitted(&context, &fields)? {
+        let person = request.person();
+        let PrivacyRequest { guest_id, name, all, .. } = request;
         is_for_all = all;
-        // An empty address is refused beside its field.
-        let person = guest_id.map_or_else(|| Person::Address(email.unwrap_or_default()), Person::Guest);
         let records =
             form.outcome_beside("/email", data.find_named(&desk.call, person, name.as_deref()).await)?;
         if let Some(records) = records.as_ref().filter(|_| name.is_none() && !all) {
@@ -121,6 +110,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             let name = name.or_else(|| guest_id.and_then(|_| name_of(&records)));
             found = kept.is_empty().then(|| found_data(locale, &records, name));
         }
+    } else if context.is_posted() && !fields.has("guest_id") && form.typed("/email").is_empty() {
+        // The type's own words name `guest_id`, for which the page has no field.
+        form.explain("/email", text!(locale, "form-missing"));
     }
     let form = if kept.is_empty() { form } else { Form::new(&context) };
     let page = PrivacyPage { form: form.view(), people, is_for_all, found, kept };

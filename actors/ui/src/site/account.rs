@@ -1,11 +1,11 @@
 //! The account of the signed-in user.
 
 use contracts::users::{
-    Account, AccountEmail, CurrentPassword, GetOwnAccount, NewPassword, PASSWORD_CHARS_MIN, PersonName,
-    Refusal, UpdateProfile,
+    Account, AccountEmail, CurrentPassword, GetOwnAccount, LanguageTag, NewPassword, PASSWORD_CHARS_MIN,
+    PersonName, Refusal, UpdateProfile,
 };
 use group::Call;
-use input::{Faults, Input, Text};
+use input::{Faults, Input};
 use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -22,7 +22,7 @@ use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text}
 struct Profile {
     #[input(PersonName)]
     name: String,
-    #[input(Text<0, 35>, default)]
+    #[input(LanguageTag, default)]
     language: String,
 }
 

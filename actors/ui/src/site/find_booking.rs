@@ -1,7 +1,8 @@
 //! Finds a booking by its number and mail address. The link is mailed, and the page is the same if there is no such booking.
 
+use contracts::reservations::TypedBookingNumber;
 use domain::input::Email;
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -12,7 +13,7 @@ const EXAMPLE: &str = "K7QM-X3RN";
 
 #[derive(Clone, Input)]
 struct BookingQuery {
-    #[input(Text<1, 20>)]
+    #[input(TypedBookingNumber)]
     number: String,
     #[input(Email)]
     email: String,
@@ -40,8 +41,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             );
             return Ok(context.redirect("/check-email/booking"));
         }
-        (_, Err(_)) if context.is_posted() => {
-            form.reject("/number", text!(locale, "find-number-wrong", example = EXAMPLE));
+        (_, Err(_)) if !form.typed("/number").is_empty() => {
+            form.explain("/number", text!(locale, "find-number-wrong", example = EXAMPLE));
         }
         _ => {}
     }

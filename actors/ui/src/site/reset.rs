@@ -1,6 +1,6 @@
 //! Password reset by email. The response does not reveal whether the address has an account.
 
-use contracts::users::{AccountEmail, NewPassword, PASSWORD_CHARS_MIN};
+use contracts::users::{NewPassword, PASSWORD_CHARS_MIN, PasswordResetCreate};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -9,12 +9,6 @@ use use_cases::accounts::AccountError;
 use super::account::accounts;
 use super::verify::open_link;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-
-#[derive(Clone, Input)]
-struct LinkRequest {
-    #[input(AccountEmail)]
-    email: String,
-}
 
 #[derive(Clone, Input)]
 struct Reset {
@@ -38,8 +32,8 @@ template!(ResetPage<'_>, "site/reset.html");
 
 #[handler]
 pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let mut form = Form::<LinkRequest>::new(&context);
-    let Some(LinkRequest { email }) = form.submitted(&context, &fields)? else {
+    let mut form = Form::<PasswordResetCreate>::new(&context);
+    let Some(PasswordResetCreate { email }) = form.submitted(&context, &fields)? else {
         return context
             .show_form(&text!(context.locale, "reset-title"), &LinkRequestPage { form: form.view() });
     };

@@ -101,14 +101,6 @@ pub(super) struct EmailVerify {
     pub token: String,
 }
 
-/// A request to reset a password.
-#[derive(Input)]
-pub(super) struct PasswordResetCreate {
-    /// The account's email address
-    #[input(AccountEmail)]
-    pub email: String,
-}
-
 /// A new password, authorized by a link from a mail.
 #[derive(Input)]
 pub(super) struct PasswordResetConfirm {

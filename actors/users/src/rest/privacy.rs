@@ -1,11 +1,9 @@
 //! Export and erasure of personal data.
 
 use api_types::{Body, scope};
-use contracts::users::{AccountEmail, Person};
-use domain::GuestId;
+use contracts::users::{Person, PrivacyRequest};
 use edge::{ApiError, Json, NoStore, Problem, SignedIn};
 use group::Call;
-use input::{Faults, Input, Text};
 use personal_data::{Erased, Export, PersonalData, Records};
 use poem_openapi::OpenApi;
 use use_cases::accounts;
@@ -19,37 +17,6 @@ const NAMES_MAX: usize = 100;
 pub struct PrivacyApi {
     pub(super) client: group::Client,
     pub(super) personal_data: PersonalData,
-}
-
-/// The person whose data is meant: either `email` or `guest_id`.
-#[derive(Input)]
-#[input(check = Self::check_person)]
-struct PrivacyRequest {
-    /// The email address, regardless of case
-    #[input(Option<AccountEmail>)]
-    email: Option<String>,
-    /// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
-    /// others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
-    guest_id: Option<GuestId>,
-    /// With `email`: only the person with this name, among several who use the address. It reaches no account
-    #[input(Option<Text<1, 120>>)]
-    name: Option<String>,
-    /// With `email`: all people who use the address
-    #[input(default)]
-    all: bool,
-}
-
-impl PrivacyRequest {
-    fn check_person(&self, faults: &mut Faults) {
-        let (guest, name) = (("guest_id", self.guest_id.is_some()), ("name", self.name.is_some()));
-        faults.require_one_of(&[("email", self.email.is_some()), guest]);
-        faults.forbid_with(name, guest);
-        faults.forbid_with(name, ("all", self.all));
-    }
-
-    fn person(&self) -> Person {
-        self.guest_id.map_or_else(|| Person::Address(self.email.clone().unwrap_or_default()), Person::Guest)
-    }
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]

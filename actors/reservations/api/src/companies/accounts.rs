@@ -2,15 +2,16 @@
 
 use api_types::{Body, PaymentMethodCode, contract_date, id_in_path, scope};
 use contracts::reservations::{
-    ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyTransfer, CompanyWriteOffCreate,
-    GetAccount, GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX,
-    InvoiceCompany, Nights, Payout, REASON_CHARS_MAX, RecordCompanyPayment, ReverseCompanyPayment,
-    SettleBookings,
+    ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyInvoiceCreate, CompanyPaymentCreate,
+    CompanyTransfer, CompanyWriteOffCreate, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
+    GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany, Nights, Payout, Reason, RecordCompanyPayment,
+    ReverseCompanyPayment, SettleBookings,
 };
-use domain::{CompanyId, Date, HotelId, InvoiceId, ReservationId};
+use domain::{CompanyId, HotelId, InvoiceId, ReservationId};
+use edge::scope::AllScopes;
 use edge::{ApiError, Created, CreatedUnversioned, Json, SignedIn};
 use group::Call;
-use input::{Input, List, Text};
+use input::{Input, List};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
 
@@ -19,25 +20,6 @@ use crate::money::invoices::{Invoice, created};
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
-
-/// The charges to invoice.
-#[derive(Input)]
-struct CompanyInvoiceCreate {
-    /// The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
-    until: Date,
-    /// Only the charges of this reservation.
-    reservation_id: Option<ReservationId>,
-}
-
-/// Money that a company has paid.
-#[derive(Input)]
-struct CompanyPaymentCreate {
-    #[input(flatten)]
-    transfer: CompanyTransfer,
-    /// The open or written-off invoices that it settles, in this order; by default all that are open, the oldest first.
-    #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, sparse)]
-    invoice_ids: Vec<InvoiceId>,
-}
 
 /// Credit that the hotel has paid back to a company.
 #[derive(Input)]
@@ -70,7 +52,7 @@ struct CompanyPayoutCreate {
 #[derive(Input)]
 struct CompanyEntryReverse {
     /// An erasure keeps it, so it must not name a guest.
-    #[input(Text<1, REASON_CHARS_MAX>)]
+    #[input(Reason)]
     reason: String,
 }
 
@@ -107,6 +89,8 @@ impl Api {
         Ok(posted(hotel, self.0.call(call, request).await?))
     }
 }
+
+const BILLING_AND_REFUNDS: AllScopes = AllScopes(&[scope::BILLING_WRITE, scope::REFUNDS_WRITE]);
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Companies")]
 impl Api {
@@ -166,8 +150,7 @@ impl Api {
 
     /// Record a refund to a company
     ///
-    /// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
-    /// people need a recent sign-in.
+    /// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
     #[oai(
         path = "/hotels/:hotel_id/companies/:company_id/refunds",
         method = "post",
@@ -175,7 +158,7 @@ impl Api {
     )]
     async fn refund(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(scope = "BILLING_AND_REFUNDS")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
         /// The company

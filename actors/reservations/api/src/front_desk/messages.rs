@@ -2,13 +2,13 @@
 
 use api_types::{Body, id_in_path, scope};
 use contracts::reservations::{
-    self as contract, GetReservation, GuestMessage, ListNotes, MESSAGE_CHARS_MAX, SUBJECT_CHARS_MAX,
-    SendKeys, SendMessage,
+    self as contract, GetReservation, GuestMessage, ListNotes, MessageSubject, MessageText, SendKeys,
+    SendMessage,
 };
 use domain::InvoiceId;
 use domain::input::Email;
 use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, SignedIn};
-use input::{Input, Lines, Text};
+use input::Input;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 
@@ -24,10 +24,10 @@ struct ReservationMessageCreate {
     #[input(Option<Email>)]
     email: Option<String>,
     /// By default it names the booking or the invoice.
-    #[input(Option<Text<1, SUBJECT_CHARS_MAX>>)]
+    #[input(Option<MessageSubject>)]
     subject: Option<String>,
     /// Plain text, with its own greeting. It can be empty if an invoice is attached.
-    #[input(Lines<0, MESSAGE_CHARS_MAX>)]
+    #[input(MessageText)]
     text: String,
     /// An invoice or a credit note of the reservation, which is attached as PDF.
     invoice_id: Option<InvoiceId>,

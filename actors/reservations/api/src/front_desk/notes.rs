@@ -2,11 +2,11 @@
 
 use api_types::{Body, id_in_path, scope};
 use contracts::reservations::{
-    self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, NOTE_CHARS_MAX, Note, RemoveGuestNote,
+    self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, Note, NoteText, RemoveGuestNote,
 };
 use domain::ReservationId;
 use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use input::{Input, Lines};
+use input::Input;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -18,7 +18,7 @@ pub(crate) struct Api(pub Shared);
 #[derive(Input)]
 struct NoteCreate {
     /// The note. The guest does not see it.
-    #[input(Lines<1, NOTE_CHARS_MAX>)]
+    #[input(NoteText)]
     text: String,
 }
 

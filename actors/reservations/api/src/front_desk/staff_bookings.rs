@@ -4,13 +4,14 @@
 use api_types::scope;
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, ExtraChoice, GetReservation, Guest, GuestDetails,
-    ListCalendarChanges, ListNotes, PortalEntry, RecordedChange, Requests, Reservation, UndoCalendarChange,
+    ListCalendarChanges, ListNotes, PortalEntry, Reason, RecordedChange, Requests, Reservation,
+    UndoCalendarChange,
 };
 use contracts::users::LanguageTag;
-use domain::input::{Country, Reference};
+use domain::input::{Country, Name, Reference};
 use domain::{CompanyId, Date, EnquiryId, GuestId, HotelId, Money, ReservationId, RoomId};
 use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use input::{Input, Text};
+use input::Input;
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -70,10 +71,10 @@ pub(super) struct DeskReservationCreate {
     /// `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
     payment_mode: Option<PaymentMode>,
     /// The name of one of the hotel's `cancellation_policies`, in place of the rate plan's.
-    #[input(Option<Text<1, 200>>)]
+    #[input(Option<Name>)]
     cancellation_policy: Option<String>,
     /// The name of one of the hotel's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
-    #[input(Option<Text<1, 200>>)]
+    #[input(Option<Name>)]
     payment_terms_name: Option<String>,
     /// The last day to pay the deposit, from today to the check-in date. By default after the hotel's `transfer_days`.
     deposit_due_on: Option<Date>,
@@ -83,7 +84,7 @@ pub(super) struct DeskReservationCreate {
     /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it. It needs `refunds:write`.
     agreed_price: Option<Money>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
-    #[input(Option<Text<1, 200>>)]
+    #[input(Option<Reason>)]
     override_reason: Option<String>,
     /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment_mode` is `at_hotel`. The price is an
     /// incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
@@ -148,7 +149,11 @@ pub(super) async fn book(
 ) -> Result<Reservation, ApiError> {
     let (offer, guest_names) = shared.open_offers(new.offers)?;
     if offer.hotel != hotel {
-        return Err(ApiError::invalid("/offer", "not a valid offer of this hotel"));
+        return Err(ApiError::invalid(
+            "/offer",
+            "invalid-offer-of-other-hotel",
+            "not a valid offer of this hotel",
+        ));
     }
     let DeskGuest { contact, language, country } = new.guest;
     let details = GuestDetails { language: language.unwrap_or_default(), country, ..GuestDetails::default() };

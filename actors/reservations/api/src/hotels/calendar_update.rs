@@ -1,11 +1,10 @@
 //! The bodies that change calendars.
 
-use contracts::reservations::{CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, Nights, RestrictionsChange};
-use domain::input::{Amount, Weekdays};
-use domain::{Date, Days, RatePlanId, RoomTypeId, StayDates};
-use input::{Code, Faults, Input, Int, List, Presence, Record, Shape, Value};
+use contracts::reservations::{CalendarChange, CalendarEdit, CalendarRooms, Nights, RestrictionsChange};
+use domain::input::{Amount, StayLimit, Weekdays};
+use domain::{Date, Days, RatePlanId, RoomTypeId};
+use input::{Code, Faults, Input, List, Presence, Record, Shape, Value};
 
-type StayLength = Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>;
 /// With `default`, a member that null clears. See [`Changes`].
 type Clearable<T> = Option<T>;
 
@@ -61,10 +60,10 @@ struct RatePlanRestrictionUpdate {
     /// Whether the nights are closed for sale.
     closed: Option<bool>,
     /// The minimum stay of guests who arrive on these days, in nights.
-    #[input(StayLength)]
+    #[input(Option<StayLimit>)]
     min_stay: Option<u8>,
     /// The maximum stay of guests who arrive on these days, in nights; 0 removes it.
-    #[input(StayLength)]
+    #[input(Option<StayLimit>)]
     max_stay: Option<u8>,
     /// Whether these days are closed to arrival.
     closed_to_arrival: Option<bool>,
@@ -74,6 +73,7 @@ struct RatePlanRestrictionUpdate {
 
 /// Changes to each night of a range. Absent members are unchanged.
 #[derive(Input)]
+#[input(check = Self::check_values)]
 pub(super) struct CalendarUpdate {
     /// The first night.
     from: Date,
@@ -83,7 +83,7 @@ pub(super) struct CalendarUpdate {
     #[input(Weekdays, sparse = Days::ALL.weekdays)]
     weekdays: u8,
     /// The number of rooms; null: the room type's own number again.
-    #[input(Option<Int<0, { CALENDAR_ROOMS_MAX as i64 }>>, default)]
+    #[input(Option<CalendarRooms>, default)]
     rooms: Clearable<u32>,
     /// Prices of rate plans.
     #[input(List<Changes<NightPriceUpdate>, 0, 20>, sparse)]
@@ -94,7 +94,7 @@ pub(super) struct CalendarUpdate {
     /// Whether the nights are closed for sale.
     stop_sell: Option<bool>,
     /// The minimum stay of guests who arrive on these days, in nights.
-    #[input(StayLength)]
+    #[input(Option<StayLimit>)]
     min_stay: Option<u8>,
     /// Whether these days are closed to arrival.
     closed_to_arrival: Option<bool>,
@@ -123,12 +123,21 @@ pub(super) struct RoomTypeCalendarUpdate {
     pub updates: Vec<Changes<CalendarUpdate>>,
 }
 
-impl Changes<CalendarUpdate> {
-    /// Whether it has a price of 0 that it does not allow.
-    pub(super) fn has_unmeant_zero(&self) -> bool {
-        !self.record.allow_zero_price && self.record.prices.iter().any(|price| price.record.amount == Some(0))
+impl CalendarUpdate {
+    fn check_values(&self, faults: &mut Faults) {
+        faults.require("to", self.from <= self.to, Code::new("ends-before-start"));
+        // An invalid amount is read as 0.
+        let are_valid = !faults.iter().any(|fault| fault.path.ends_with("/amount"));
+        let has_zero = are_valid && self.prices.iter().any(|price| price.record.amount == Some(0));
+        faults.require(
+            "allow_zero_price",
+            self.allow_zero_price || !has_zero,
+            Code::new("invalid-zero-price"),
+        );
     }
+}
 
+impl Changes<CalendarUpdate> {
     pub(super) fn edit(&self, room_type: RoomTypeId) -> CalendarEdit {
         let update = &self.record;
         let price = |price: &Changes<NightPriceUpdate>| {

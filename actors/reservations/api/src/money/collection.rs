@@ -1,10 +1,8 @@
 //! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
 
 use api_types::{OptionalBody, scope};
-use contracts::reservations::{RequestPayment, RetryCharge, WaiveFees};
-use domain::input::PositiveAmount;
+use contracts::reservations::{PaymentLinkCreate, RequestPayment, RetryCharge, SavedCardCharge, WaiveFees};
 use edge::{ApiError, IfMatch, SignedIn, WithETag};
-use input::Input;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 
@@ -12,22 +10,6 @@ use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
-
-/// A payment link to mail.
-#[derive(Input)]
-struct PaymentLinkCreate {
-    /// In minor units. By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
-    #[input(Option<PositiveAmount>)]
-    amount: Option<i64>,
-}
-
-/// A charge of the saved card.
-#[derive(Input)]
-struct SavedCardCharge {
-    /// A part of the balance, in minor units. By default as much of `payment.now` as the guest has agreed to.
-    #[input(Option<PositiveAmount>)]
-    amount: Option<i64>,
-}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {

@@ -2,10 +2,9 @@
 
 use api_types::{Body, OptionalBody, Payer, scope};
 use contracts::reservations::{
-    BeyondCredit, ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, Reinstate, SplitLine,
+    ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, RefundExplain, Reinstate, SplitLine,
     WriteOff, WriteOffInput,
 };
-use domain::PaymentId;
 use domain::input::{Amount, PositiveAmount};
 use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
 use input::Input;
@@ -36,17 +35,6 @@ struct FolioLineSplit {
     amount: i64,
     /// The payer of this part; by default that of the line, but a night or an extra needs another. The rest keeps its payer.
     payer: Option<Payer>,
-}
-
-/// The meaning of a refund that was made in the bank's dashboard.
-#[derive(Input)]
-struct RefundExplain {
-    /// One of the reservation's `unexplained_refunds`.
-    payment_id: PaymentId,
-    /// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
-    beyond_credit: BeyondCredit,
-    #[input(flatten)]
-    why: ReasonInput,
 }
 
 /// The right value of an amount from another system.

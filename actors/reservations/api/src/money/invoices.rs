@@ -6,12 +6,12 @@ use contracts::reservations::{
     LineNumbers, ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
-use domain::input::{Amount, Language};
+use domain::input::{Amount, Language, PaymentDays};
 use edge::{
     ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
     Xml,
 };
-use input::{Input, Int};
+use input::Input;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
@@ -39,7 +39,7 @@ struct InvoiceCreate {
     prepaid_amount: Option<i64>,
     /// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
     /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
-    #[input(Option<Int<0, 180>>)]
+    #[input(Option<PaymentDays>)]
     payment_days: Option<u8>,
     /// The language of the document, such as `de` or `pt-PT`; by default the guest's.
     #[input(Option<Language>)]

@@ -1,11 +1,11 @@
 //! Finds a booking for a guest who has its number.
 
 use api_types::Body;
-use contracts::reservations::BookingNumber;
+use contracts::reservations::{BookingNumber, TypedBookingNumber};
 use domain::input::Email;
 use edge::{ApiError, Caller, ClientAddress, NoContent};
 use group::Call;
-use input::{Input, Text};
+use input::Input;
 use poem_openapi::OpenApi;
 use protocol::Slot;
 
@@ -17,7 +17,7 @@ pub(crate) struct Api(pub Shared);
 #[derive(Input)]
 struct ReservationFind {
     /// The booking number: 8 letters and digits. Spaces, dashes and small letters are accepted.
-    #[input(Text<8, 20>)]
+    #[input(TypedBookingNumber)]
     booking_number: String,
     /// The mail address with which it was booked.
     #[input(Email)]
@@ -39,7 +39,11 @@ impl Api {
     ) -> Result<NoContent, ApiError> {
         let ReservationFind { booking_number, email } = sought.0;
         let number: BookingNumber = booking_number.parse().map_err(|_| {
-            ApiError::unprocessable("/booking_number", "not a booking number: check it again")
+            ApiError::unprocessable(
+                "/booking_number",
+                "not-a-booking-number",
+                "not a booking number: check it again",
+            )
         })?;
         self.0.attempts.mail(ClientAddress::of(request)).await?;
         let call = self.0.service_call().await?;

@@ -2,10 +2,11 @@
 
 use api_types::{Body, scope};
 use contracts::reservations::{
-    AgreedPrice, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetReservation, PreviewPrice, Refusal,
+    AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetReservation, PreviewPrice, Refusal,
 };
 use domain::input::Amount;
 use domain::{ReservationId, StayId};
+use edge::scope::AllScopes;
 use edge::{ApiError, IfMatch, SignedIn, WithETag};
 use group::Failure;
 use input::{Faults, Input, Text};
@@ -18,13 +19,6 @@ use crate::{Shared, Tag, expected_version, problem};
 
 pub(crate) struct Api(pub Shared);
 
-/// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
-#[derive(Clone, Copy, Input)]
-enum AgreedPriceUnit {
-    Night,
-    Stay,
-}
-
 /// A price that staff has agreed with the guest.
 #[derive(Input)]
 #[input(check = Self::check_rooms)]
@@ -32,7 +26,7 @@ struct PriceAgreement {
     /// In minor units, with the taxes that are part of the total. Extras are added to it.
     #[input(Amount)]
     amount: i64,
-    /// What `amount` is for.
+    /// The unit of `amount`.
     per: AgreedPriceUnit,
     /// Of a reservation with several rooms: the only one whose price changes.
     stay_id: Option<StayId>,
@@ -47,17 +41,19 @@ impl PriceAgreement {
     }
 }
 
+const DESK_AND_REFUNDS: AllScopes = AllScopes(&[scope::DESK_WRITE, scope::REFUNDS_WRITE]);
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Agree a price
     ///
     /// Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
-    /// difference. With `dry_run` nothing else happens; without it, the token also needs `refunds:write`. A lower price is refunded if it
-    /// was paid, and a higher one is due at the hotel. 422 if it is the present price.
+    /// difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422
+    /// if it is the present price.
     #[oai(path = "/reservations/:reservation_id/agree-price", method = "post", operation_id = "agreePrice")]
     async fn agree(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(scope = "DESK_AND_REFUNDS")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -73,10 +69,7 @@ impl Api {
         let quote = offer.map(|offer| changes.quote(reservation, &offer)).transpose()?;
         let named = stay_id.map(|id| api_types::stay_in_body(reservation, id, "/stay_id")).transpose()?;
         let stay = quote.as_ref().map_or(named, |quote| quote.changed_room);
-        let price = match per {
-            AgreedPriceUnit::Night => AgreedPrice::Night(amount),
-            AgreedPriceUnit::Stay => AgreedPrice::Stay(amount),
-        };
+        let price = per.price(amount);
         let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let is_retry = !dry_run.0 && api_types::claim_key(&self.0.client, &call, reservation.slot()).await?;

@@ -5,7 +5,7 @@ use contracts::reservations::{
     self, CloseFault, FaultInput, GetMinibar, ListHeadCounts, ListRooms, MINIBAR_QUANTITY_MAX, PostMinibar,
     ReportFault, UndoMinibar,
 };
-use domain::{Date, ExtraId, HotelId, RoomId, StayId};
+use domain::{Date, ExtraId, Hotel, HotelId, RoomId, StayId};
 use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use input::{Input, Int, List};
 use poem_openapi::param::{Path, Query as Parameter};
@@ -114,7 +114,7 @@ struct MinibarPosting {
     /// That of one of the minibar's `stays`, so that the next guests are never charged in its place.
     first_night: Date,
     /// Of the minibar's `articles`.
-    #[input(List<ConsumedArticle, 1, 60>)]
+    #[input(List<ConsumedArticle, 1, { Hotel::ARTICLES_MAX }>)]
     articles: Vec<ConsumedArticle>,
 }
 
@@ -140,7 +140,7 @@ struct MinibarReversal {
 struct RoomFault {
     /// The room.
     room_id: String,
-    /// What is wrong. It identifies the fault in its room.
+    /// The description. It identifies the fault in its room.
     description: String,
     /// The user or client that reported it.
     by: String,

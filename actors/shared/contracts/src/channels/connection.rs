@@ -207,7 +207,9 @@ pub struct RemotePrice {
 }
 
 /// The id of a listing, a room or a rate at a channel manager.
-type RemoteId = input::Text<1, 64>;
+pub type RemoteId = input::Text<1, 64>;
+/// The most prices of a room that are mapped.
+pub const RATE_MAPPINGS_MAX: usize = 100;
 
 /// The room types and rate plans that a listing at the channel manager sells.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, input::Input)]
@@ -232,7 +234,7 @@ pub struct RoomMapping {
     #[input(name = "room_type_id")]
     pub room_type: RoomTypeId,
     /// Each rate at most once. The room's other rates are closed.
-    #[input(input::List<RateMapping, 0, 100>)]
+    #[input(input::List<RateMapping, 0, RATE_MAPPINGS_MAX>)]
     pub rates: Vec<RateMapping>,
 }
 

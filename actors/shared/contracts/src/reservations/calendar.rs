@@ -12,6 +12,8 @@ pub const CALENDAR_EDITS_MAX: usize = 5_000;
 pub const CALENDAR_NIGHTS_MAX: i32 = 732;
 /// The most rooms that a room type can be given for a night.
 pub const CALENDAR_ROOMS_MAX: u32 = 100_000;
+/// The number of rooms that is set for a night.
+pub type CalendarRooms = input::Int<0, { CALENDAR_ROOMS_MAX as i64 }>;
 
 /// A range of nights, both ends included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -99,6 +99,24 @@ pub enum AgreedPrice {
     Stay(i64),
 }
 
+/// The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
+#[derive(Debug, Clone, Copy, Default, input::Input)]
+pub enum AgreedPriceUnit {
+    #[default]
+    Night,
+    Stay,
+}
+
+impl AgreedPriceUnit {
+    /// So many minor units for this unit.
+    pub const fn price(self, amount: i64) -> AgreedPrice {
+        match self {
+            Self::Night => AgreedPrice::Night(amount),
+            Self::Stay => AgreedPrice::Stay(amount),
+        }
+    }
+}
+
 /// Withdraws a change that is awaiting payment. The original stay is kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]

@@ -1,7 +1,7 @@
 //! Companies: corporate clients, travel agents and tour operators that have negotiated rates, are billed on
 //! account, or earn commission.
 
-use domain::input::{Country, Email, Language, PromotionCode, VatId};
+use domain::input::{Country, Email, Language, PaymentDays, PromotionCode, VatId};
 use domain::{CompanyId, HotelId, Percent, RatePlanId, ReservationId};
 use input::{Input, Int, List, Text};
 use protocol::{Access, Request, Route, Timestamp};
@@ -62,7 +62,7 @@ pub struct CompanyDetails {
     #[input(Option<Text<1, 100>>)]
     pub buyer_reference: Option<String>,
     /// The days from an invoice until it is due.
-    #[input(Int<0, 180>, default = 30)]
+    #[input(PaymentDays, default = 30)]
     pub payment_days: u8,
     /// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
     #[input(default)]

@@ -13,6 +13,11 @@ pub const MESSAGE_CHARS_MAX: usize = 3_000;
 /// The most messages of a reservation.
 pub const MESSAGES_MAX: usize = 40;
 
+/// The subject of a message.
+pub type MessageSubject = input::Text<1, SUBJECT_CHARS_MAX>;
+/// The text of a message, which can be empty beside an invoice.
+pub type MessageText = input::Lines<0, MESSAGE_CHARS_MAX>;
+
 /// Mails a text, an invoice or both, and appends the message to [`Correspondence::messages`](super::Correspondence::messages). The mail has no secret link.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(

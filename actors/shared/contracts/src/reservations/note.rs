@@ -9,6 +9,9 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 /// The most notes of a reservation, and of a guest.
 pub const NOTES_MAX: usize = 100;
 
+/// The text of a note.
+pub type NoteText = input::Lines<1, NOTE_CHARS_MAX>;
+
 /// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing. The reply is its position in
 /// [`ListNotes`], which never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]

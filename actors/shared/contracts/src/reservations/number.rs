@@ -10,6 +10,9 @@ const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// The number of characters without the check character.
 const LENGTH: u32 = 7;
 
+/// A [`BookingNumber`] as it is typed, with any spaces and dashes.
+pub type TypedBookingNumber = input::Text<8, 20>;
+
 /// A booking number: `K7QM-X3RN`. It is derived from the id, and the last character is a check character that
 /// detects typing errors. Two bookings can have the same number, so it is always used with the guest's email
 /// address.

@@ -1,16 +1,22 @@
 //! The inputs of postings and corrections, for the forms of the desk and for REST.
 
 use domain::input::PositiveAmount;
-use domain::{ExtraId, Percent};
+use domain::{ExtraId, PaymentId, Percent};
 use input::{Code, Faults, Input, Int, List, Text};
 
-use super::{DESCRIPTION_CHARS_MAX, DiscountSize, NAMED_LINES_MAX, NewLine, REASON_CHARS_MAX, WriteOffKind};
+use super::{
+    BeyondCredit, DESCRIPTION_CHARS_MAX, DiscountSize, NAMED_LINES_MAX, NewLine, REASON_CHARS_MAX,
+    WriteOffKind,
+};
 
 /// The number of a line of a folio.
 pub type LineNumber = Int<1, 1_000_000>;
 
 /// Some lines of one folio.
 pub type LineNumbers = List<LineNumber, 1, NAMED_LINES_MAX>;
+
+/// The reason for an action of staff.
+pub type Reason = Text<1, REASON_CHARS_MAX>;
 
 /// A charge that is not on the price list.
 #[derive(Clone, Input)]
@@ -59,7 +65,7 @@ pub struct TaxWaiverInput {
     #[input(Int<1, 1_000>, default = 1)]
     pub exempt_persons: u32,
     /// Why they are exempt. Only staff reads it, and it is erased with the guest.
-    #[input(Text<1, REASON_CHARS_MAX>)]
+    #[input(Reason)]
     pub reason: String,
 }
 
@@ -71,6 +77,17 @@ pub struct WriteOffInput {
     pub amount: i64,
     /// The expense.
     pub kind: WriteOffKind,
+    #[input(flatten)]
+    pub why: ReasonInput,
+}
+
+/// The meaning of a refund that was made in the bank's dashboard.
+#[derive(Clone, Input)]
+pub struct RefundExplain {
+    /// One of the reservation's `unexplained_refunds`.
+    pub payment_id: PaymentId,
+    /// `discount` lowers the charges by the refund. With `due_again`, the payer owes it.
+    pub beyond_credit: BeyondCredit,
     #[input(flatten)]
     pub why: ReasonInput,
 }

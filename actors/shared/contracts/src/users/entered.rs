@@ -22,6 +22,14 @@ pub type CurrentPassword = Secret<1, PASSWORD_CHARS_MAX>;
 /// A language tag of BCP 47.
 pub struct LanguageTag;
 
+/// A request to reset a password.
+#[derive(Clone, Input)]
+pub struct PasswordResetCreate {
+    /// The account's email address
+    #[input(AccountEmail)]
+    pub email: String,
+}
+
 input::text_form!(
     LanguageTag,
     String,
@@ -85,8 +93,8 @@ impl From<InvalidField> for Code {
     fn from(why: InvalidField) -> Self {
         use InvalidField as Why;
         match why {
-            Why::EmailTooLong { bytes_max } => Code::new("invalid-email-long").with("max", bytes_max),
-            Why::Email => Code::new("invalid-email"),
+            Why::EmailTooLong { bytes_max } => Code::new("too-long").with("max", bytes_max),
+            Why::Email => Code::new("not-an-email-address"),
             Why::SameEmail => Code::new("invalid-email-same"),
             Why::NoName => Code::new("invalid-name-missing"),
             Why::NameTooLong { chars_max } => Code::new("invalid-name-long").with("max", chars_max),

@@ -1,6 +1,7 @@
 //! Export, erasure and retention of personal data. `users` decides who may ask, and makes an erasure durable.
 
 use domain::{GuestId, HotelId, UserId};
+use input::{Faults, Input, Text};
 use protocol::{Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +16,38 @@ use crate::reservations::{EraseGuest, EraseGuestRecord};
 #[request(reply = Box<DataSubject>, route = Route::SINGLE, access = crate::any_of!(PROFILE, EXPORTS_READ, PRIVACY_WRITE, CLUSTER_MANAGE))]
 pub struct FindDataSubject {
     pub person: Person,
+}
+
+/// The person whose data is meant: either `email` or `guest_id`.
+#[derive(Clone, Input)]
+#[input(check = Self::check_person)]
+pub struct PrivacyRequest {
+    /// The email address, regardless of case
+    #[input(Option<super::AccountEmail>)]
+    pub email: Option<String>,
+    /// The guest's record at one hotel. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+    /// others, but no account. Or the id of a person in the guest register, from `listGuests` with `in_register`
+    pub guest_id: Option<GuestId>,
+    /// With `email`: only the person with this name, among several who use the address. It reaches no account
+    #[input(Option<Text<1, 120>>)]
+    pub name: Option<String>,
+    /// With `email`: all people who use the address
+    #[input(default)]
+    pub all: bool,
+}
+
+impl PrivacyRequest {
+    fn check_person(&self, faults: &mut Faults) {
+        let (guest, name) = (("guest_id", self.guest_id.is_some()), ("name", self.name.is_some()));
+        faults.require_one_of(&[("email", self.email.is_some()), guest]);
+        faults.forbid_with(name, guest);
+        faults.forbid_with(name, ("all", self.all));
+    }
+
+    /// The address or the guest that it names.
+    pub fn person(&self) -> Person {
+        self.guest_id.map_or_else(|| Person::Address(self.email.clone().unwrap_or_default()), Person::Guest)
+    }
 }
 
 /// How a request names the person whose data it concerns.

@@ -25,6 +25,10 @@ pub type Sleeps = Int<1, 20>;
 pub type RoomCount = Int<0, 100_000>;
 /// The length of a stay.
 pub type Nights = Int<1, { crate::StayDates::NIGHTS_MAX as i64 }>;
+/// A minimum or maximum stay in a calendar, where 0 is none.
+pub type StayLimit = Int<0, { crate::StayDates::NIGHTS_MAX as i64 }>;
+/// Days from an invoice to its due date.
+pub type PaymentDays = Int<0, 180>;
 /// Days from booking to arrival.
 pub type AdvanceDays = Int<0, 730>;
 

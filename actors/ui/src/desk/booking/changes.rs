@@ -1,10 +1,10 @@
 //! Changes by staff: the guest's details, notes and emails.
 
 use contracts::reservations::{
-    AddNote, DetailsChange, Guest, NOTE_CHARS_MAX, Requests, Reservation, SendLink, UpdateReservation,
+    AddNote, DetailsChange, Guest, NoteText, Requests, Reservation, SendLink, UpdateReservation,
 };
 use domain::input::Country;
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -69,7 +69,7 @@ pub(in crate::desk) async fn change_guest(
 
 #[derive(Clone, Input)]
 struct NewNote {
-    #[input(Text<0, NOTE_CHARS_MAX>, default)]
+    #[input(NoteText, default)]
     note: String,
 }
 

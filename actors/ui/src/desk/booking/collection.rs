@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 use contracts::channels::ChannelPayment;
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    Collection, Confirm, Deadline, ExtendDeadline, FolioItem, Payer, PaymentRequest, RequestPayment,
-    RequestReason, Reservation, RetryCharge, Source, Status, WaiveFees,
+    Collection, Confirm, Deadline, ExtendDeadline, FolioItem, Payer, PaymentLinkCreate, PaymentRequest,
+    RequestPayment, RequestReason, Reservation, RetryCharge, SavedCardCharge, Source, Status, WaiveFees,
 };
-use domain::input::Amount;
 use domain::{Date, Money};
 use input::Input;
 use poem::{Response, handler};
@@ -177,27 +176,20 @@ const fn request_title(reason: RequestReason) -> &'static str {
     }
 }
 
-#[derive(Clone, Input)]
-struct Collect {
-    /// `None`: the amount that the terms ask for.
-    #[input(Option<Amount>)]
-    amount: Option<i64>,
-}
-
 #[handler]
 pub(in crate::desk) async fn send_link(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let Some(Collect { amount }) = Form::<Collect>::new(&context).submitted(&context, &fields)? else {
+    let Some(link) = Form::<PaymentLinkCreate>::new(&context).submitted(&context, &fields)? else {
         return Ok(context.redirect_with(
             &opened.href(),
             "failed",
             text!(context.locale, "desk-link-amount-invalid"),
         ));
     };
-    let amount = amount.map(|amount| Money::new(amount, opened.reservation.currency));
+    let amount = link.amount.map(|amount| Money::new(amount, opened.reservation.currency));
     let request = RequestPayment { reservation: opened.reservation.id, amount, expect: None };
     let sent = context.client().call(&opened.desk.call, request).await;
     let card = opened.reservation.due_from_virtual_card();
@@ -231,8 +223,8 @@ pub(in crate::desk) async fn charge_again(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let mut form = Form::<Collect>::new(&context);
-    let Some(Collect { amount }) = form.submitted(&context, &fields)? else {
+    let mut form = Form::<SavedCardCharge>::new(&context);
+    let Some(SavedCardCharge { amount }) = form.submitted(&context, &fields)? else {
         return Ok(context.redirect_with(
             &opened.href(),
             "failed",

@@ -48,7 +48,7 @@ pub(super) async fn view(
         let open = reservation.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
         let until = open.map(|(.., line)| line.date).max();
         let invoice =
-            until.map(|until| format!("{href}/invoice?until={until}&reservation={}", reservation.id));
+            until.map(|until| format!("{href}/invoice?until={until}&reservation_id={}", reservation.id));
         linked = Some(Linked { href, name: found.details.name, terms, invoice });
     }
     let invoices = reservation

@@ -2,6 +2,7 @@
 
 use contracts::payments::PaymentStatus;
 use contracts::reservations::{BookingNumber, ListGuests, MoveCredit, ReceivedPayment};
+use domain::input::PositiveAmount;
 use domain::{PaymentId, ReservationId};
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -10,7 +11,6 @@ use use_cases::payments::{StartFailure, move_credit};
 
 use super::Opened;
 use super::bill::{Bill, Tab};
-use super::money::PositiveAmount;
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 use crate::parts::card;

@@ -5,9 +5,9 @@ use contracts::reservations::{
     IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation,
 };
 use domain::InvoiceId;
-use domain::input::Amount;
+use domain::input::{Amount, PaymentDays};
 use group::Failure;
-use input::{Input, Int};
+use input::Input;
 use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -29,7 +29,7 @@ struct NewInvoice {
     buyer: Buyer,
     #[input(Option<Amount>)]
     paid: Option<i64>,
-    #[input(Option<Int<0, 180>>)]
+    #[input(Option<PaymentDays>)]
     days: Option<u8>,
     #[input(domain::input::Language)]
     language: String,

@@ -2,13 +2,12 @@
 
 use contracts::payments::{Payment, RefundStatus};
 use contracts::reservations::{
-    CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MESSAGE_CHARS_MAX, Payer,
-    Reservation, SUBJECT_CHARS_MAX, SendKeys, SendMessage, Status, TimelineEntry, TimelineEvent,
-    UpdateReservation,
+    CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MessageSubject, MessageText,
+    Payer, Reservation, SendKeys, SendMessage, Status, TimelineEntry, TimelineEvent, UpdateReservation,
 };
 use domain::input::Email;
 use domain::{InvoiceId, StayMail};
-use input::{Input, Lines, Text};
+use input::Input;
 use language::Language;
 use poem::{Response, handler};
 use protocol::Timestamp;
@@ -208,9 +207,9 @@ pub(in crate::desk) async fn change_language(
 struct NewMessage {
     #[input(Email)]
     email: String,
-    #[input(Text<0, SUBJECT_CHARS_MAX>, default)]
+    #[input(MessageSubject, default)]
     subject: String,
-    #[input(Lines<0, MESSAGE_CHARS_MAX>, default)]
+    #[input(MessageText, default)]
     text: String,
     invoice: Option<InvoiceId>,
 }

@@ -2,8 +2,9 @@
 
 use contracts::payments::{Dispute, HotelMethod, Payment, PaymentStatus, Refund, RefundReason, RefundStatus};
 use contracts::reservations::{FolioItem, Payer, RecordPayment, Reservation};
+use domain::input::{MethodCode, PositiveAmount};
 use domain::{Date, InvoiceId, Money};
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::payments::{StartFailure, pay_at_hotel};
@@ -15,13 +16,11 @@ use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 use crate::parts::card;
 
-pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
-
 #[derive(Clone, Input)]
 struct NewPayment {
     #[input(PositiveAmount)]
     amount: i64,
-    #[input(Text<1, 20>)]
+    #[input(MethodCode)]
     method: String,
     invoice: Option<InvoiceId>,
     value_date: Option<Date>,

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AgreedPrice, ChangeStay, InvalidField, Night, PreviewPrice, Quote, Refusal, Reservation, StayChange,
+    AgreedPrice, AgreedPriceUnit, ChangeStay, InvalidField, Night, PreviewPrice, Quote, Refusal, Reservation,
+    StayChange,
 };
 use domain::input::Amount;
 use input::{Input, Text};
@@ -16,22 +17,15 @@ use crate::desk::words;
 use crate::kit::format::{self, amount};
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
 
-/// The unit of an [`AgreedPrice`].
-#[derive(Clone, Copy, PartialEq, Input)]
-pub(super) enum Per {
-    Night,
-    Stay,
-}
-
-pub(super) fn agreed(price: Option<i64>, per: Option<Per>) -> Option<AgreedPrice> {
-    Some(if per == Some(Per::Stay) { AgreedPrice::Stay(price?) } else { AgreedPrice::Night(price?) })
+pub(super) fn agreed(price: Option<i64>, per: Option<AgreedPriceUnit>) -> Option<AgreedPrice> {
+    Some(per.unwrap_or_default().price(price?))
 }
 
 #[derive(Clone, Input)]
 struct NewPrice {
     #[input(Amount)]
     agreed_price: i64,
-    agreed_per: Option<Per>,
+    agreed_per: Option<AgreedPriceUnit>,
     /// [`PricePage::shown`].
     #[input(Text<0, 60>, default)]
     shown: String,

@@ -1,16 +1,16 @@
 //! Money that goes back to a guest: payouts of credit, refunds, and refunds that have failed or were made at the bank.
 
-use contracts::payments::{HotelMethod, Payment, RequestRefund, SettleRefund};
-use contracts::reservations::{BeyondCredit, ExplainRefund, REASON_CHARS_MAX, ReceivedPayment};
+use contracts::payments::{HotelMethod, Payment, RefundTerms, RequestRefund, SettleRefund};
+use contracts::reservations::{ExplainRefund, Reason, ReceivedPayment, RefundExplain};
+use domain::input::{MethodCode, PositiveAmount};
 use domain::{PaymentId, RefundId};
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::payments::{RefundChoice, RefundFailure};
 
 use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
-use super::money::PositiveAmount;
 use crate::desk::methods::{self, method_name};
 use crate::desk::outcome::redirect;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
@@ -20,30 +20,20 @@ struct NewRefund {
     payment: PaymentId,
     #[input(PositiveAmount)]
     amount: i64,
-    #[input(Text<0, REASON_CHARS_MAX>, default)]
-    reason: String,
-    beyond_credit: Option<BeyondCredit>,
-    #[input(Text<0, 20>, default)]
-    method: String,
+    #[input(flatten)]
+    terms: RefundTerms,
     #[input(MayBeTicked, default)]
     lines: Vec<String>,
-}
-
-#[derive(Clone, Input)]
-struct Explanation {
-    payment: PaymentId,
-    beyond_credit: BeyondCredit,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
-    reason: Option<String>,
 }
 
 #[derive(Clone, Input)]
 struct Settlement {
     payment: PaymentId,
     refund: RefundId,
-    #[input(Text<0, 20>, default)]
-    method: String,
-    #[input(Text<0, REASON_CHARS_MAX>, default)]
+    #[input(Option<MethodCode>)]
+    payment_method: Option<String>,
+    /// By default the name of the method.
+    #[input(Reason, default)]
     note: String,
 }
 
@@ -100,9 +90,9 @@ fn refund_of(
         let method = if method == HotelMethod::MovedCredit { HotelMethod::BankTransfer } else { method };
         let hotel = &bill.desk.hotel;
         let former = hotel.methods().all(|one| one.as_str() != method.as_str()).then_some(method);
-        form.fill("/method", method.as_str());
+        form.fill("/payment_method", method.as_str());
         form.offer(
-            "/method",
+            "/payment_method",
             methods::choices(bill.context.locale, former.into_iter().chain(hotel.methods())),
         );
     }
@@ -113,8 +103,8 @@ fn refund_of(
 pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<Task> {
     (payment.unexplained > 0).then(|| {
         let name = format!("explain-{}", payment.id);
-        let mut form = Form::<Explanation>::new(bill.context);
-        form.fill("/payment", payment.id.to_string());
+        let mut form = Form::<RefundExplain>::new(bill.context);
+        form.fill("/payment_id", payment.id.to_string());
         bill.tab.restore(bill.context, &name, &mut form);
         Task { amount: bill.price(payment.unexplained), in_cash: None, form: form.view_for(name) }
     })
@@ -130,10 +120,9 @@ pub(in crate::desk) async fn give_refund(
     let tab = Tab::of(&context)?;
     let locale = context.locale;
     let mut form = Form::<NewRefund>::new(&context);
-    if let Some(NewRefund { payment, amount, reason, beyond_credit, method, lines }) =
-        form.submitted(&context, &fields)?
-    {
-        let (method, amount) = payout_of(&opened, payment, &method, amount)?;
+    if let Some(NewRefund { payment, amount, terms, lines }) = form.submitted(&context, &fields)? {
+        let RefundTerms { reason, beyond_credit, payment_method } = terms;
+        let (method, amount) = payout_of(&opened, payment, payment_method.as_deref(), amount)?;
         let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };
         let choice = RefundChoice { beyond_credit, lines: numbers(&lines), expect: None };
         let call = form.keyed(&context, &opened.desk.call);
@@ -155,11 +144,11 @@ pub(in crate::desk) async fn give_refund(
 fn payout_of(
     Opened { desk, reservation }: &Opened,
     payment: PaymentId,
-    code: &str,
+    code: Option<&str>,
     amount: i64,
 ) -> Result<(Option<HotelMethod>, i64), PageError> {
     let payment = reservation.accepted_payments().find(|one| one.id == payment);
-    let own = payment.and_then(|one| one.method).filter(|own| own.as_str() == code);
+    let own = payment.and_then(|one| one.method).filter(|own| Some(own.as_str()) == code);
     let method = if own.is_some() { own } else { methods::chosen(&desk.hotel, code)? };
     let settles = |one: &&ReceivedPayment| {
         method.is_some_and(HotelMethod::is_cash) && amount == reservation.totals_of(one.payer).credit
@@ -175,30 +164,30 @@ pub(in crate::desk) async fn explain(
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
     let tab = Tab::of(&context)?;
-    let mut form = Form::<Explanation>::new(&context);
-    if let Some(Explanation { payment, beyond_credit, reason }) = form.submitted(&context, &fields)? {
+    let mut form = Form::<RefundExplain>::new(&context);
+    if let Some(RefundExplain { payment_id, beyond_credit, why }) = form.submitted(&context, &fields)? {
         let request = ExplainRefund {
             reservation: opened.reservation.id,
-            payment,
+            payment: payment_id,
             beyond_credit,
-            reason,
+            reason: why.reason,
             expect: None,
         };
         let explained = context.client().call(&opened.desk.call, request).await;
         let done = explained.map(|_| text!(context.locale, "desk-saved"));
         return redirect(&mut context, done, &opened.tab_href(tab.payer));
     }
-    Ok(tab.again(&mut context, &opened, &format!("explain-{}", form.value.payment), &form))
+    Ok(tab.again(&mut context, &opened, &format!("explain-{}", form.value.payment_id), &form))
 }
 
 /// Staff has paid out a refund that the bank could not make.
 #[handler]
 pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let Settlement { payment, refund, method, mut note } = Form::of_button(&context, &fields)?;
+    let Settlement { payment, refund, payment_method, mut note } = Form::of_button(&context, &fields)?;
     let tab = Tab::of(&context)?;
-    let method = methods::chosen(&opened.desk.hotel, &method)?;
-    if let Some(method) = method.filter(|_| note.trim().is_empty()) {
+    let method = methods::chosen(&opened.desk.hotel, payment_method.as_deref())?;
+    if let Some(method) = method.filter(|_| note.is_empty()) {
         note = method_name(context.locale, method);
     }
     let request = SettleRefund { payment, refund, note, method, expect: None, checked: None };

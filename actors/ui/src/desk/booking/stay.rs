@@ -3,8 +3,8 @@
 //! It is one form, which acts only on the values that it shows. For that, an offer is sealed with the request that it answers.
 
 use contracts::reservations::{
-    AddStays, AgreedPrice, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer, PreviewChange,
-    PreviewPrice, Quote, ROOMS_MAX, Refusal, Status,
+    AddStays, AgreedPrice, AgreedPriceUnit, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer,
+    PreviewChange, PreviewPrice, Quote, ROOMS_MAX, Refusal, Status,
 };
 use domain::input::Amount;
 use domain::{Date, RatePlanId, RoomId, RoomTypeId, StayDates};
@@ -14,7 +14,7 @@ use input::{Input, Int, Lines, Text};
 use poem::{Response, handler};
 use serde::{Deserialize, Serialize};
 
-use super::price::{self, Cost, Per};
+use super::price::{self, Cost};
 use super::{Link, Opened, outcome};
 use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
@@ -49,7 +49,7 @@ struct Wanted {
     keep_price: bool,
     #[input(Option<Amount>)]
     agreed_price: Option<i64>,
-    agreed_per: Option<Per>,
+    agreed_per: Option<AgreedPriceUnit>,
     /// A line for each new room.
     #[input(Lines<0, 6_000>, default)]
     guest_names: String,

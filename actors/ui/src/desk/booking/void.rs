@@ -1,9 +1,9 @@
 //! A payment that staff has entered by mistake is voided, or replaced by one with the right method.
 
-use contracts::payments::{HotelMethod, Payment, PaymentStatus, VoidPayment};
-use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay, REASON_CHARS_MAX};
+use contracts::payments::{HotelMethod, Payment, PaymentStatus, PaymentVoid, VoidPayment};
+use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay};
 use domain::PaymentId;
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -19,11 +19,8 @@ const COUNT_DAYS_MAX: i32 = 7;
 #[derive(Clone, Input)]
 struct Void {
     payment: PaymentId,
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    reason: String,
-    /// The method of the payment that replaces it, if one does.
-    #[input(Text<0, 20>, default)]
-    method: String,
+    #[input(flatten)]
+    why: PaymentVoid,
 }
 
 #[derive(Serialize)]
@@ -53,8 +50,8 @@ pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
         context.locale,
         bill.desk.hotel.methods().filter(|one| one.as_str() != entered.as_str()),
     );
-    method.fill("/method", others.first()?.value.clone());
-    method.offer("/method", others);
+    method.fill("/payment_method", others.first()?.value.clone());
+    method.offer("/payment_method", others);
     method.fill("/reason", text!(context.locale, "desk-wrong-method"));
     let name = format!("void-{}", payment.id);
     bill.tab.restore(context, &name, &mut void);
@@ -126,11 +123,11 @@ pub(in crate::desk) async fn send(mut context: PageContext, fields: Fields) -> R
     let opened = Opened::of(&mut context).await?;
     let tab = Tab::of(&context)?;
     let mut form = Form::<Void>::new(&context);
-    let Some(Void { payment, reason, method }) = form.submitted(&context, &fields)? else {
+    let Some(Void { payment, why }) = form.submitted(&context, &fields)? else {
         return Ok(tab.again(&mut context, &opened, &format!("void-{}", form.value.payment), &form));
     };
-    let replace_with = methods::chosen(&opened.desk.hotel, &method)?;
-    let request = VoidPayment { payment, reason, replace_with, expect: None };
+    let replace_with = methods::chosen(&opened.desk.hotel, why.payment_method.as_deref())?;
+    let request = VoidPayment { payment, reason: why.reason, replace_with, expect: None };
     let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
     let call = form.keyed(&context, &opened.desk.call);
     let voided = use_cases::payments::void(context.client(), &call, request).await;

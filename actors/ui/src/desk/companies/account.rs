@@ -2,11 +2,11 @@
 
 use contracts::reservations::{
     AccountEntry, AccountItem, AllocateCompanyPayment, BookingNumber, EntryKind, EntryNumber, GetAccount,
-    IssueCreditNote, REASON_CHARS_MAX, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
+    IssueCreditNote, Reason, ReverseCompanyPayment, STATEMENT_ROWS_MAX,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
-use input::{Input, Text};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -187,7 +187,7 @@ struct EntryButton {
     #[input(default)]
     allocate: bool,
     /// Of a reversal.
-    #[input(Text<0, REASON_CHARS_MAX>, default)]
+    #[input(Reason, default)]
     reason: String,
 }
 

@@ -1,12 +1,11 @@
 //! The forms that invoice a company and record its payments.
 
 use contracts::reservations::{
-    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, CompanyTransfer, GetAccount,
-    INVOICED_BOOKINGS_MAX, InvoiceCompany, RecordCompanyPayment, Uninvoiced,
+    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, CompanyInvoiceCreate, CompanyPaymentCreate,
+    GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany, RecordCompanyPayment, Uninvoiced,
 };
 use contracts::scope;
-use domain::{Date, InvoiceId, ReservationId};
-use input::{Input, List};
+use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -15,12 +14,6 @@ use crate::desk::frame::Section;
 use crate::desk::methods;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
-
-#[derive(Clone, Input)]
-struct NewInvoice {
-    until: Date,
-    reservation: Option<ReservationId>,
-}
 
 #[derive(Serialize)]
 struct InvoicePage {
@@ -54,12 +47,14 @@ pub(in crate::desk) async fn invoice(
     let hotel = found.hotel;
     let company = found.id;
     let locale = context.locale;
-    let mut form = Form::<NewInvoice>::showing(&context, NewInvoice { until: desk.today, reservation: None });
+    let mut form = Form::showing(&context, CompanyInvoiceCreate { until: desk.today, reservation_id: None });
     // The link on a booking's page names the booking and its last day.
     if !context.is_posted() && fields.has("until") {
         form.read(&fields).ok_or(PageError::BadRequest)?;
     }
-    if let Some(NewInvoice { until, reservation }) = form.submitted(&context, &fields)? {
+    if let Some(CompanyInvoiceCreate { until, reservation_id: reservation }) =
+        form.submitted(&context, &fields)?
+    {
         let letterhead = guest_texts::brand(context.client(), &context.anonymous(), hotel).await.to_string();
         let is_test = context.site.dependencies.bank.mode.is_test();
         let command = InvoiceCompany { hotel, company, until, reservation, is_test, letterhead };
@@ -76,7 +71,7 @@ pub(in crate::desk) async fn invoice(
     }
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let mut listed = account.uninvoiced.clone();
-    listed.retain(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
+    listed.retain(|one| form.value.reservation_id.is_none_or(|id| id == one.reservation));
     let ids: Vec<_> = listed.iter().map(|one| one.reservation).collect();
     let booked = crate::desk::named_bookings::read(&context, &desk, &ids).await;
     // A night ends on the next morning.
@@ -96,7 +91,7 @@ pub(in crate::desk) async fn invoice(
         to: format::day(locale, end(one).unwrap_or(one.dates.1)),
         amount: format::amount(locale, one.amount, account.currency),
     };
-    let sum: i64 = match form.value.reservation {
+    let sum: i64 = match form.value.reservation_id {
         Some(_) => listed.iter().map(|one| one.amount).sum(),
         None => account.uninvoiced_total,
     };
@@ -115,9 +110,7 @@ pub(in crate::desk) async fn invoice(
 #[derive(Clone, Input)]
 struct NewPayment {
     #[input(flatten)]
-    transfer: CompanyTransfer,
-    #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, default)]
-    invoice_ids: Vec<InvoiceId>,
+    payment: CompanyPaymentCreate,
     #[input(default)]
     keep_excess: bool,
 }
@@ -151,7 +144,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
     let amount = |minor| format::amount(locale, minor, account.currency);
     let mut form = Form::<NewPayment>::new(&context);
     if is_refund {
-        form.value.transfer.amount = account.ages.credit;
+        form.value.payment.transfer.amount = account.ages.credit;
         form = Form::showing(&context, form.value);
     }
     form.offer("/payment_method", methods::choices(locale, desk.hotel.methods()));
@@ -160,7 +153,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
     let choices = invoices
         .map(|(document, open)| Choice::new(document.id, format!("{} · {}", document.number, amount(open))));
     form.offer("/invoice_ids", choices);
-    if let Some(new) = form.submitted(&context, &fields)? {
+    if let Some(NewPayment { payment: new, keep_excess }) = form.submitted(&context, &fields)? {
         let command = RecordCompanyPayment {
             hotel,
             company,
@@ -169,7 +162,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
             reference: new.transfer.reference,
             value_date: new.transfer.value_date,
             invoices: new.invoice_ids,
-            refuses_excess: !new.keep_excess,
+            refuses_excess: !keep_excess,
         };
         if let Some(entry) = form.send(&context, &desk.call, command).await? {
             if let Some((number, rest)) = shortfall(&account, &entry) {

@@ -2,13 +2,12 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    BookingItem, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, PAYMENT_REFERENCE_CHARS_MAX, Payout,
-    SettleBookings,
+    BookingItem, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, PaymentReference, Payout, SettleBookings,
 };
 use contracts::scope;
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{Date, ReservationId};
-use input::{Input, List, Text};
+use input::{Input, List};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -28,7 +27,7 @@ struct NewSettlement {
     pay_out: bool,
     #[input(MethodCode)]
     method: String,
-    #[input(Option<Text<0, PAYMENT_REFERENCE_CHARS_MAX>>)]
+    #[input(Option<PaymentReference>)]
     reference: Option<String>,
     value_date: Option<Date>,
 }

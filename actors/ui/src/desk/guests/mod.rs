@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{
     AddGuestNote, ContactDetails, CreateGuest, GetGuest, Guest, GuestNote, GuestRecord,
-    ListGuestReservations, ListGuests, NOTE_CHARS_MAX, RemoveGuestNote, UpdateGuest,
+    ListGuestReservations, ListGuests, NoteText, RemoveGuestNote, UpdateGuest,
 };
 use contracts::scope;
 use domain::GuestId;
 use futures::future::try_join_all;
-use input::{Input, Int, Text};
+use input::{Input, Int};
 use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -32,7 +32,7 @@ const ALIKE_MAX: u32 = 10;
 /// A new note, or the number of one to remove.
 #[derive(Clone, Input)]
 struct NoteChange {
-    #[input(Text<0, NOTE_CHARS_MAX>, default)]
+    #[input(NoteText, default)]
     note: String,
     #[input(Option<Int<1, 1_000_000>>)]
     remove: Option<u32>,

@@ -5,7 +5,7 @@ use contracts::reservations::{
     ReportFault, UndoMinibar,
 };
 use contracts::scope;
-use domain::{Date, ExtraId, RoomId};
+use domain::{Date, ExtraId, Hotel, RoomId};
 use group::Failure;
 use input::{Input, Int, List};
 use poem::{Response, handler};
@@ -18,7 +18,7 @@ use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, or_refu
 #[derive(Clone, Input)]
 struct Consumption {
     first_night: Date,
-    #[input(List<ConsumedArticle, 0, 60>, default)]
+    #[input(List<ConsumedArticle, 0, { Hotel::ARTICLES_MAX }>, default)]
     articles: Vec<ConsumedArticle>,
 }
 

@@ -1,35 +1,25 @@
 //! The total of a new booking, at the price of its offer or at one that staff has agreed.
 
-use contracts::reservations::Quote;
+use contracts::reservations::{AgreedPriceUnit, Quote};
 use domain::TaxAmount;
-use input::Input;
 use serde::Serialize;
 
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
 use crate::parts::party::taxes_at_hotel;
 
-/// The unit of an agreed price.
-#[derive(Clone, Copy, PartialEq, Input)]
-pub(super) enum Per {
-    /// One room for one night.
-    Night,
-    /// All rooms for all nights.
-    Stay,
-}
-
 #[derive(Clone, Copy)]
 pub(super) struct Agreed {
     pub amount: i64,
-    pub per: Per,
+    pub per: AgreedPriceUnit,
 }
 
 impl Agreed {
     /// The price of all rooms of a quote.
     pub fn of_rooms(self, quote: &Quote) -> i64 {
         match self.per {
-            Per::Night => self.amount.saturating_mul(room_nights(quote).into()),
-            Per::Stay => self.amount,
+            AgreedPriceUnit::Night => self.amount.saturating_mul(room_nights(quote).into()),
+            AgreedPriceUnit::Stay => self.amount,
         }
     }
 
@@ -38,7 +28,7 @@ impl Agreed {
         let sum = money(self.of_rooms(quote));
         let usual = money(quote.total - quote.extras_total());
         let sum = match (self.per, room_nights(quote)) {
-            (Per::Night, nights @ 2..) => format!("{nights} × {} = {sum}", money(self.amount)),
+            (AgreedPriceUnit::Night, nights @ 2..) => format!("{nights} × {} = {sum}", money(self.amount)),
             _ => sum,
         };
         text!(locale, "desk-agreed-sum", sum = sum, usual = usual)

@@ -1,8 +1,7 @@
 //! The fields of a new booking on which its price depends.
 
 use contracts::reservations::{
-    CHILD_AGE_MAX, ExtraChoice, GetOffers, LATE_ENTRY_DAYS, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX,
-    RoomChoice,
+    CHILD_AGE_MAX, ExtraChoice, GetOffers, LATE_ENTRY_DAYS, PARTS_MAX, ROOMS_MAX, Reason, RoomChoice,
 };
 use domain::{CompanyId, Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
 use input::{Input, Int, List, Text};
@@ -30,7 +29,7 @@ pub(super) struct Stay {
     #[input(Option<Text<0, 30>>)]
     promo_code: Option<String>,
     company: Option<CompanyId>,
-    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
+    #[input(Option<Reason>)]
     pub override_reason: Option<String>,
     /// Different rooms, in place of the guests and rooms above.
     #[input(List<Line, 0, PARTS_MAX>, default)]

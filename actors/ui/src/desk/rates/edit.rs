@@ -1,11 +1,10 @@
 //! A change of a range of nights, as it is typed.
 
 use contracts::reservations::{
-    CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight, Nights, RestrictionsChange,
+    CalendarChange, CalendarEdit, CalendarNight, CalendarRooms, Nights, RestrictionsChange,
 };
-use domain::{
-    Date, DayRestrictions, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId, StayDates,
-};
+use domain::input::StayLimit;
+use domain::{Date, DayRestrictions, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId};
 use input::{Input, Int, List, Text};
 
 use crate::desk::frame::Desk;
@@ -33,11 +32,11 @@ pub(super) struct RangeChange {
     last: Date,
     #[input(List<PriceRow, 0, 100>, default)]
     prices: Vec<PriceRow>,
-    #[input(Option<Int<0, { CALENDAR_ROOMS_MAX as i64 }>>)]
+    #[input(Option<CalendarRooms>)]
     rooms: Option<u32>,
-    #[input(Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>)]
+    #[input(Option<StayLimit>)]
     min_stay: Option<u8>,
-    #[input(Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>)]
+    #[input(Option<StayLimit>)]
     max_stay: Option<u8>,
     /// The rate plans that get the restrictions. Without any, the room type gets them.
     #[input(List<RatePlanId, 0, 100>, default)]

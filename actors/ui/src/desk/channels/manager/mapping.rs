@@ -1,12 +1,12 @@
 //! The second step: a room type for each room of the channel manager, and a rate plan for each of its prices.
 
 use contracts::channels::{
-    ConnectionState, GetConnection, Mapping, RateMapping, RemoteProperty, RemoteRoom, RoomMapping,
-    UpdateConnection,
+    ConnectionState, GetConnection, Mapping, RATE_MAPPINGS_MAX, RateMapping, RemoteId, RemoteProperty,
+    RemoteRoom, RoomMapping, UpdateConnection,
 };
 use contracts::scope;
 use domain::{Hotel, RatePlanId, RoomType, RoomTypeId};
-use input::{Input, List, Text};
+use input::{Input, List};
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::connection::{self, suggestions};
@@ -18,7 +18,7 @@ use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, escape,
 
 #[derive(Clone, Input)]
 struct MappingForm {
-    #[input(Text<1, 64>)]
+    #[input(RemoteId)]
     property: String,
     #[input(List<MappedRoom, 0, 1000>, default)]
     rooms: Vec<MappedRoom>,
@@ -26,18 +26,18 @@ struct MappingForm {
 
 #[derive(Clone, Input)]
 struct MappedRoom {
-    #[input(Text<1, 64>)]
+    #[input(RemoteId)]
     room: String,
     room_type: Option<RoomTypeId>,
     /// The room type whose rate plans the form has offered.
     offered: Option<RoomTypeId>,
-    #[input(List<MappedPrice, 0, 100>, default)]
+    #[input(List<MappedPrice, 0, RATE_MAPPINGS_MAX>, default)]
     rates: Vec<MappedPrice>,
 }
 
 #[derive(Clone, Input)]
 struct MappedPrice {
-    #[input(Text<1, 64>)]
+    #[input(RemoteId)]
     price: String,
     rate_plan: Option<RatePlanId>,
 }
@@ -68,7 +68,7 @@ pub(in crate::desk::channels) async fn show(
     else {
         return Ok(context.redirect(&start));
     };
-    let named = fields.one::<Text<1, 200>, _>("property");
+    let named = fields.one::<RemoteId, _>("property");
     let named = named.and_then(|id| stored.properties.iter().find(|property| property.id == id));
     let property = named.or_else(|| Some(connection::mapped(&stored)?.0));
     let Some(property) = property.or_else(|| suggestions::property(hotel, &stored.properties)) else {
