@@ -1,6 +1,7 @@
 # Sourced by scripts that call a server: `start_server` starts one with demo hotels and a sandbox bank, `wait_for_server` waits
 # until it is ready. Afterwards `$url` is its address, `$data/admin.json` holds an operator's OAuth client, and `$files` is a
 # folder for other files.
+# `start_server URL` gives it the address of a stand-in for Beds24.
 # Expects `root`, the folder of the repository, and tests/prerequisites/require.sh.
 
 start_server() {
@@ -12,12 +13,12 @@ start_server() {
     fi
     files="$(mktemp -d)"
     data="$files/data"
-    trap 'kill "$server" 2>/dev/null; wait "$server" 2>/dev/null; rm -rf "$files"' EXIT
+    trap 'kill $(jobs -p) 2>/dev/null; wait; rm -rf "$files"' EXIT
     local address
     address="$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print("127.0.0.1:%d" % s.getsockname()[1])')"
     url="http://$address"
     # Generated invite codes must not reach the live service.
-    AUBERGE_CHANNELS__BEDS24_URL=http://127.0.0.1:1 "$program" serve --data "$data" --http "$address" >"$files/log" 2>&1 &
+    AUBERGE_CHANNELS__BEDS24_URL="${1:-http://127.0.0.1:1}" "$program" serve --data "$data" --http "$address" >"$files/log" 2>&1 &
     server=$!
 }
 

@@ -1,69 +1,44 @@
 """Authentication, real ids, the share of operations that succeed, and answers that are right although Schemathesis reports them."""
 
 import atexit
-import functools
-import json
-import os
-import time
+import contextlib
+import gc
+import uuid
 import zlib
 from typing import Any
 
-import requests
 import schemathesis
-from scene import ARRANGEMENTS, OPERATIONS, Example, Scene, StepFailed, example_body, map_texts
+import stage
+from scene import ARRANGEMENTS, OPERATIONS, Example, Scene, example_body, map_texts
 from schemathesis.core.parameters import ParameterLocation
 
-with open(os.environ["ADMIN"], encoding="utf-8") as file:
-    ADMIN = json.load(file)
-SESSION = requests.Session()
-TOKEN_SECS = 120
+# By default, the collector keeps walking through the strategies of all operations, which live until the end.
+gc.set_threshold(200_000, 20, 100)
 
+shared_scene = Scene()
 # By operation.
 scenes: dict[str, tuple[Scene, Example | None]] = {}
 not_arranged: dict[str, str] = {}
 phases_with_success: dict[str, set[str]] = {}
 
 
-@functools.cache
-def token(_period: float) -> str:
-    credentials = (ADMIN["client_id"], ADMIN["client_secret"])
-    response = SESSION.post(f"{ADMIN['url']}/oauth/token", {"grant_type": "client_credentials"}, auth=credentials)
-    return response.json()["access_token"]
-
-
-def authorization() -> str:
-    """With an access token of the administrator's OAuth client."""
-    return f"Bearer {token(time.monotonic() // TOKEN_SECS)}"
-
-
-@schemathesis.auth(refresh_interval=TOKEN_SECS)
+@schemathesis.auth(refresh_interval=stage.TOKEN_SECS)
 class ClientCredentials:
     def get(self, _case: Any, _context: Any) -> str:
-        return authorization()
+        return stage.administrator()
 
     def set(self, case: Any, value: str, _context: Any) -> None:
         case.headers["Authorization"] = value
-
-
-def send(method: str, path: str, query: dict[str, Any], body: Any) -> requests.Response:
-    return SESSION.request(method, ADMIN["url"] + path, params=query, json=body, headers={"Authorization": authorization()})
-
-
-def new_scene() -> Scene:
-    return Scene(send, os.environ["LEFT_OUT"].split())
-
-
-shared_scene = functools.cache(new_scene)
 
 
 def scene_of(name: str) -> tuple[Scene, Example | None]:
     """An operation has objects of its own, unless it only reads them, in any state."""
     if name not in scenes:
         is_shared = OPERATIONS[name]["method"] == "get" and name not in ARRANGEMENTS["steps"]
-        scene = shared_scene() if is_shared else new_scene()
+        scene = shared_scene if is_shared else Scene()
         try:
             scenes[name] = scene, scene.arrange(name)
-        except StepFailed as failure:
+        except stage.StepFailed as failure:
             scenes[name], not_arranged[name] = (scene, None), str(failure)
     return scenes[name]
 
@@ -78,17 +53,28 @@ def before_call(_context: Any, case: Any, _options: Any) -> None:
     if case.meta is None or case.meta.phase.name == "stateful":
         return
     scene, example = scene_of(name_of(case))
-    if example and case.meta.phase.name == "examples":
+    sender = ARRANGEMENTS["steps"].get(name_of(case), {}).get("by")
+    if sender in ("person", "client") and case.headers.get("Authorization") in stage.issued:
+        # A case may have changed the password.
+        with contextlib.suppress(stage.StepFailed):
+            case.headers["Authorization"] = scene.authorization(name_of(case))
+    # The other cases of this phase combine the examples of single members, and are treated like generated ones.
+    if example and case.meta.phase.name == "examples" and name_of(case) not in phases_with_success:
         case.path_parameters, case.query = dict(example.path), dict(example.query)
         if example.body is not None:
             case.body = example.body
         for header in ("If-Match", "Idempotency-Key"):
             case.headers.pop(header, None)
         return
-    # From the data, so that a case that is repeated is the same. One in eight keeps its unknown ids.
+    # From the data, so that a case that is repeated is the same. One in eight keeps its unknown ids and its headers.
     lot = zlib.crc32(ascii((case.path_parameters, case.query, case.body)).encode()) % 8
     if lot == 0:
         return
+    # The server would stop at a key that an earlier case has used, or at an ETag that is made up, before it looks at the rest.
+    if not case.meta.is_negative_at(ParameterLocation.HEADER):
+        case.headers.pop("If-Match", None)
+        if "Idempotency-Key" in case.headers:
+            case.headers["Idempotency-Key"] = str(uuid.uuid4())
     places = (ParameterLocation.PATH, ParameterLocation.QUERY, ParameterLocation.BODY)
     valid_path, valid_query, valid_body = (not case.meta.is_negative_at(place) for place in places)
     for part in ("path_parameters", "query", "body"):

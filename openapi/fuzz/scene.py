@@ -1,13 +1,14 @@
 """Real objects for the fuzzer: a hotel with whatever an operation needs, such as rooms, a paid reservation or an invoice.
 
 They are made as in the conformance tests, by sending the examples of the document in the order that
-tests/conformance/arrangements.toml gives. That file explains its entries. Steps that need a mailbox, a person who signs in or a
-channel manager fail here.
+tests/conformance/arrangements.toml gives. That file explains its entries.
 """
 
+import base64
 import copy
 import itertools
 import json
+import os
 import re
 import time
 import tomllib
@@ -19,6 +20,8 @@ from pathlib import Path
 from typing import Any
 
 import requests
+import stage
+from stage import StepFailed
 
 ROOT = Path(__file__).parents[2]
 DOCUMENT_TEXT = (ROOT / "openapi/auberge.json").read_text()
@@ -32,14 +35,10 @@ OPERATIONS = {
 IDS = [re.compile(json.loads(pattern)) for pattern in set(re.findall(r'"pattern": ("\^[a-z]{3}_.*?")', DOCUMENT_TEXT))]
 # The check-in date of the examples becomes the 30th day from today.
 SHIFT = date.today() + timedelta(days=30) - date(2027, 6, 1)
-PATIENCE_SECS = 3
+LEFT_OUT = os.environ["LEFT_OUT"].split()
+# The guest of the examples.
+ADDRESS = "lukasz@example.org"
 NUMBERS = itertools.count(1)
-
-Send = Callable[[str, str, dict[str, Any], Any], requests.Response]
-
-
-class StepFailed(Exception):
-    """An object could not be made."""
 
 
 @dataclass
@@ -74,8 +73,7 @@ def member(value: Any, pointer: str) -> Any:
 class Scene:
     """Objects that belong together. Each is made when it is first asked for."""
 
-    def __init__(self, send: Send, left_out: list[str]) -> None:
-        self._send, self._left_out = send, left_out
+    def __init__(self) -> None:
         # Variables, and the newest id of each prefix.
         self._values = {"n": str(next(NUMBERS)), "receiver": "https://partner.example/hooks"}
         self._tried: set[str] = set()
@@ -83,8 +81,20 @@ class Scene:
     def arrange(self, operation_id: str) -> Example:
         """Brings the objects into the state that an operation needs."""
         example = self._prepare(operation_id)
-        self._settle()
+        stage.settle()
         return example
+
+    def authorization(self, name: str) -> str | None:
+        """The `Authorization` header of a step's sender."""
+        match ARRANGEMENTS["steps"].get(name, {}).get("by"):
+            case "person":
+                self._value("verified")
+                return stage.person(self._text(ADDRESS), stage.period())
+            case "client":
+                return f"Basic {base64.b64encode(self._text('<cli>:<client_secret>').encode()).decode()}"
+            case "anyone":
+                return None
+        return stage.administrator()
 
     def real_id(self, text: str) -> str:
         """The id of an object for a valid id of its kind. Any other text stays."""
@@ -99,6 +109,8 @@ class Scene:
     def _value(self, name: str) -> str | None:
         if name == "sty":
             return f"{self._value('rsv')}_1".replace("rsv_", "sty_")
+        if name == "invite_code":
+            self._values |= stage.channel_account()
         if name not in self._values and name not in self._tried:
             self._tried.add(name)
             for step in ARRANGEMENTS["made_by"].get(name, []):
@@ -115,6 +127,8 @@ class Scene:
 
     def _prepare(self, name: str) -> Example:
         step = ARRANGEMENTS["steps"].get(name, {})
+        if name == "createWebhookEndpoint":
+            stage.delete_webhook_endpoints()
         for earlier in step.get("after", []):
             self._run(earlier)
         operation_id, given = step.get("like", name), step.get("with", {})
@@ -133,35 +147,31 @@ class Scene:
 
     def _run(self, name: str) -> None:
         step = ARRANGEMENTS["steps"].get(name, {})
-        if name in self._left_out or "mail" in step or step.get("by") in ("person", "client"):
+        if name in LEFT_OUT:
             raise StepFailed(f"the step {name} is not sent here")
         operation, example = OPERATIONS[step.get("like", name)], self._prepare(name)
-        self._settle()
-        deadline = time.monotonic() + PATIENCE_SECS
+        path, authorization = operation["path"].format(**example.path), self.authorization(name)
+        is_form = "application/x-www-form-urlencoded" in operation.get("requestBody", {}).get("content", {})
+        parts = {"params": example.query, "data" if is_form else "json": example.body}
+        stage.settle()
+        started = time.time()
         while True:
-            response = self._send(operation["method"], operation["path"].format(**example.path), example.query, example.body)
-            if step.get("until", "") in response.text or time.monotonic() > deadline:
+            response = stage.send(operation["method"], path, authorization, **parts)
+            if step.get("until", "") in response.text or time.time() > started + stage.PATIENCE_SECS:
                 break
             time.sleep(0.1)
         if not response.ok:
             raise StepFailed(f"the step {name}: {response.status_code} {response.text[:200]}")
-        self._keep(name, step.get("keep", {}), response)
+        text = stage.mail_text(self._text(ADDRESS), step["mail"], started) if "mail" in step else response.text
+        self._keep(name, step.get("keep", {}), response, text)
 
-    def _keep(self, name: str, places: dict[str, str], response: requests.Response) -> None:
+    def _keep(self, name: str, places: dict[str, str], response: requests.Response, text: str) -> None:
         reply = response.json() if response.text.startswith("{") else {}
         if re.fullmatch(r"[a-z]{3}_\w+", str(reply.get("id"))):
             self._values[reply["id"][:3]] = reply["id"]
         for variable, place in places.items():
             try:
-                found = member(reply, place) if place.startswith("/") else re.findall(place, response.text)[0]
+                found = member(reply, place) if place.startswith("/") else re.findall(place, text)[0]
             except LookupError:
                 raise StepFailed(f"the step {name}: no {place} in the reply") from None
             self._values[variable] = str(found)
-
-    def _settle(self) -> None:
-        """Waits until the services have told each other what has happened."""
-        for _ in range(20):
-            groups = self._send("get", "/v1/cluster/groups", {}, None).json().get("items", [])
-            if not any(group.get("outbox") for group in groups):
-                return
-            time.sleep(0.02)
