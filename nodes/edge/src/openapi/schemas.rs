@@ -43,10 +43,17 @@ pub(super) fn correct(document: &mut Value, dictionary: &DataDictionary) {
         }
     }
     // A reference cannot be nullable, so that the schema it names must be.
-    for name in nullable {
-        let mut schema = schemas[&name].clone();
+    for name in &nullable {
+        let mut schema = schemas[name].clone();
         schema["nullable"] = json!(true);
         schemas.insert(format!("{name}OrNull"), schema);
+    }
+    // An object that only occurs in that form would stay behind unused.
+    let uses = self::uses(document);
+    if let Some(schemas) = document["components"]["schemas"].as_object_mut() {
+        schemas.retain(|name, schema| {
+            !nullable.contains(name) || uses.contains_key(name) || schema.get("properties").is_none()
+        });
     }
 }
 
