@@ -37,7 +37,7 @@ use std::path::{Path, PathBuf};
 use clap::Parser;
 use local_files::Installation;
 
-/// A booking platform for a hotel group: nine services in one binary.
+/// The booking site, front desk and books of a hotel, in one program.
 #[derive(Debug, Parser)]
 #[command(name = "auberge", version, max_term_width = 80, styles = output::HELP)]
 pub enum Command {
@@ -102,6 +102,8 @@ pub enum Command {
     Completions(shell::Completions),
     /// Write the manual pages.
     Manual(shell::Manual),
+    /// Print the licences of this program and of the third-party code, fonts and data in it.
+    Licenses,
 }
 
 impl Command {
@@ -154,7 +156,8 @@ impl Command {
             | Self::Cert(_)
             | Self::Config(_)
             | Self::Completions(_)
-            | Self::Manual(_) => None,
+            | Self::Manual(_)
+            | Self::Licenses => None,
         }
     }
 
@@ -189,6 +192,7 @@ impl Command {
             Self::Doctor(arguments) => doctor::run(arguments).await,
             Self::Completions(arguments) => shell::completions(&arguments),
             Self::Manual(arguments) => shell::manual(&arguments),
+            Self::Licenses => shell::licenses(),
             Self::Config(arguments) => config::run(&arguments),
         }
     }

@@ -1,11 +1,17 @@
-//! `auberge completions` and `auberge manual`, which packages install.
+//! `auberge completions`, `auberge manual` and `auberge licenses`, whose output packages install.
 
+use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 
 use anyhow::Context;
 use clap::{Args, CommandFactory};
 
 use super::Command;
+
+const NOTICES: &str = concat!(
+    include_str!("../../nodes/deploy/notices/program.txt"),
+    include_str!("../../nodes/deploy/notices/scalar.txt")
+);
 
 #[derive(Debug, Args)]
 pub struct Completions {
@@ -23,11 +29,25 @@ pub fn completions(arguments: &Completions) -> anyhow::Result<()> {
     // The library panics when its writer fails.
     let mut script = Vec::new();
     clap_complete::generate(arguments.shell, &mut Command::command(), "auberge", &mut script);
-    Ok(std::io::Write::write_all(&mut std::io::stdout(), &script)?)
+    print(&script)
 }
 
 pub fn manual(Manual { folder }: &Manual) -> anyhow::Result<()> {
+    // Unlike the files of all other commands, these are for every user of the machine.
+    rustix::process::umask(rustix::fs::Mode::from_bits_truncate(0o022));
     let written =
         std::fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(Command::command(), folder));
     written.with_context(|| format!("writing into {}", folder.display()))
+}
+
+pub fn licenses() -> anyhow::Result<()> {
+    print(NOTICES.as_bytes())
+}
+
+/// A pager that is closed early is no error.
+fn print(text: &[u8]) -> anyhow::Result<()> {
+    match std::io::stdout().write_all(text) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
+        Ok(()) | Err(_) => Ok(()),
+    }
 }

@@ -36,7 +36,7 @@ fn the_command_reference_is_up_to_date() {
 /// The commands without `--json`, by the reason. Every addition must be deliberate.
 const WITHOUT_JSON: [(&str, &[&str]); 4] = [
     ("runs until it is stopped", &["serve", "node", "bank"]),
-    ("writes a document in another format", &["openapi", "completions", "manual"]),
+    ("writes a document in another format", &["openapi", "completions", "manual", "licenses"]),
     (
         "only confirms its action, as the exit code does",
         &["client revoke", "cluster release", "cluster skip", "keys withdraw", "user reset-second-factor"],

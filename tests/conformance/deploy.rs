@@ -6,6 +6,8 @@ use std::process::Command;
 
 use regex::Regex;
 
+use crate::conformance::golden;
+
 /// All words that match.
 fn words(pattern: &str, text: &str) -> BTreeSet<String> {
     let pattern = Regex::new(pattern).unwrap();
@@ -68,4 +70,29 @@ fn each_alert_is_tested_and_explained() {
     assert!(!alerts.is_empty());
     assert_eq!(alerts, explained, "docs/operations/alerts.md has an entry for each alert");
     assert_eq!(alerts, tested, "alerts_test.yml has each alert");
+}
+
+/// The standard output of a program that succeeds.
+fn output(command: &mut Command) -> String {
+    let ran = command.output().unwrap();
+    assert!(ran.status.success(), "{command:?}: {}", String::from_utf8_lossy(&ran.stderr));
+    String::from_utf8(ran.stdout).unwrap()
+}
+
+#[test]
+fn the_program_prints_the_notices_of_all_its_dependencies() {
+    let folder = test_support::workspace().join("nodes/deploy/notices");
+    let file = folder.join("program.txt");
+    let built_in = read(&file) + &read(&folder.join("scalar.txt"));
+    golden(&file, &output(Command::new(folder.join("generate")).arg("program")));
+    let printed = output(Command::new(env!("CARGO_BIN_EXE_auberge")).arg("licenses"));
+    assert!(printed == built_in, "`auberge licenses` does not print the two files");
+    for part in ["\nopenraft 0.", "\nvue 3.", "htmx", "Noto", "Fraunces", "GeoNames", "Django"] {
+        assert!(printed.contains(part), "{part} is missing");
+    }
+}
+
+#[test]
+fn the_sdks_and_the_docs_have_the_projects_address() {
+    output(Command::new(test_support::workspace().join("nodes/deploy/address")).arg("check"));
 }
