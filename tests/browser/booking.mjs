@@ -140,7 +140,7 @@ export async function japanese() {
   await context.close();
 }
 
-// What helps a guest to choose: free cancellation and prices by date.
+// Aids to a guest's choice: free cancellation and prices by date.
 export async function choosing() {
   const { context, page } = await browser();
   await search(page, "Lisbon", 30);

@@ -1,4 +1,4 @@
-// What a first visit shows while fonts and scripts are still on their way, and how many bytes it needs.
+// The first screen of a first visit while fonts and scripts are still on their way, and how many bytes it needs.
 import assert from "node:assert/strict";
 import { arrive, browser } from "./browser.mjs";
 import { inDays } from "./steps.mjs";

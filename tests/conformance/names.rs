@@ -31,7 +31,7 @@ const RETIRED: [(&str, &str); 7] = [
     ("unlock", "release"),
 ];
 
-/// What a client has to know to read a value. Objects differ from each other, but not in this.
+/// The form of a value, as a client reads it. Objects differ from each other, but not in this.
 fn shape(document: &Value, schema: &Value) -> String {
     let schema = resolved(document, schema);
     if let Some(first) = ["allOf", "oneOf", "anyOf"].iter().find_map(|keyword| schema[keyword].get(0)) {

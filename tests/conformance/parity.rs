@@ -8,7 +8,7 @@ use regex::Regex;
 
 use crate::conformance::turns::sources;
 
-/// What only the desk uses, each with the reason.
+/// The features that only the desk has, each with the reason.
 const ONLY_AT_DESK: &[(&str, &str)] = &[
     ("StartSession", "signs a browser in; a client gets its token from `/oauth/token`"),
     ("StartBrowserSession", "signs a browser in"),

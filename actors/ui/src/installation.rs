@@ -176,7 +176,7 @@ pub trait Installation: Send + Sync {
     fn is_paused(&self) -> bool;
     /// The present faults. Calls no service.
     fn problems(&self) -> Vec<Problem>;
-    /// What the machine's clock shows, while it waits for a confirmation.
+    /// The time of the machine's clock, while it waits for a confirmation.
     fn doubtful_time(&self) -> Option<Timestamp>;
     /// Confirms that clock for all nodes, and adds an entry to the security log.
     async fn confirm_clock(&self, by: &Principal) -> Result<(), String>;

@@ -224,7 +224,7 @@ impl Account {
             ("GET", "/authentication/details") => Ok(ok(self.tokens.details(now_ms, token))),
             ("GET", "/properties") => {
                 self.tokens.check(now_ms, token, "read", "properties")?;
-                self.list_hotels(request)
+                self.list_properties(request)
             }
             ("GET", "/bookings") => {
                 self.list_bookings(now_ms, request, self.tokens.check(now_ms, token, "read", "bookings")?)
@@ -242,7 +242,7 @@ impl Account {
         }
     }
 
-    fn list_hotels(&self, request: &Request) -> Result<Response, Response> {
+    fn list_properties(&self, request: &Request) -> Result<Response, Response> {
         let query = request.query("id includeAllRooms includePriceRules")?;
         let (has_rooms, has_rules) = (query.flag("includeAllRooms")?, query.flag("includePriceRules")?);
         let ids = query.all::<u64>("id")?;

@@ -194,7 +194,7 @@ pub(super) struct EventSale {
     pub sale_number: u32,
     /// The business date of the sale, or of its reversal.
     pub date: Date,
-    /// What was paid, in minor units.
+    /// The amount paid, in minor units.
     pub amount: i64,
     /// The currency of `amount`.
     pub currency: String,

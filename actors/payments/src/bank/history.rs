@@ -1,4 +1,4 @@
-//! What the bank knows of a store's history: its payments, and the marks that it leaves while it works.
+//! The bank's record of a store's history: its payments, and the marks that it leaves while it works.
 //!
 //! Like an [epoch](super::epoch), a mark is a Stripe customer whose email address is derived from the store's
 //! name. It has the epoch of its instance, and a number that the store has recorded before. Each instance has one such

@@ -10,7 +10,7 @@ use crate::scope;
 /// In a list of hotels: all hotels, including any created later.
 pub const ALL_HOTELS: &str = "*";
 
-/// The role of a member of staff at a property.
+/// The role of a member of staff at a hotel.
 ///
 /// Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]

@@ -64,7 +64,7 @@ pub fn mapped(connection: &Connection) -> Option<(&RemoteProperty, &Mapping)> {
     Some((connection.properties.iter().find(|property| property.id == mapping.property)?, mapping))
 }
 
-/// What the channel manager's bookings would become. While they are being read, it waits for half of the call's time.
+/// Previews the import of the channel manager's bookings. While they are being read, it waits for half of the call's time.
 pub async fn preview_bookings(client: &Client, call: &Call, stored: &Connection) -> Option<BookingPreview> {
     if stored.is_reading && stored.state == ConnectionState::Off && stored.mapping.is_some() {
         let request = GetConnection { hotel: stored.hotel, waits: true };

@@ -15,7 +15,7 @@ const SHOWN_SECS_MAX: u64 = 15 * 60;
 /// The variable `clock` of `desk/clock.html`.
 #[derive(Serialize)]
 pub(super) struct DoubtfulClock {
-    /// What the clock shows, in the hotel's time zone.
+    /// The clock's time, in the hotel's time zone.
     time: String,
     /// The same in seconds since 1970.
     shown: i64,

@@ -52,7 +52,7 @@ pub(super) struct ChannelPreview {
     bookings: Option<ChannelPreviewBookings>,
 }
 
-/// What the channel manager's current and future bookings will become.
+/// The outcome of importing the channel manager's current and future bookings.
 #[derive(Object)]
 struct ChannelPreviewBookings {
     /// Those that the hotel does not have yet.

@@ -50,7 +50,7 @@ impl From<&Quote> for CancellationTerms {
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct OfferPayment {
-    /// What confirms the booking; for different rooms, the most that one of them asks for.
+    /// The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
     pub due: PaymentDue,
     /// The amount that confirms the booking.
     pub due_now: Money,

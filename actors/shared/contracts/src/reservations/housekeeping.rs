@@ -24,7 +24,7 @@ pub struct RoomFault {
 #[derive(Debug, Clone, Input)]
 #[input(name = "RoomFaultReport")]
 pub struct FaultInput {
-    /// What is wrong. It identifies the fault in its room.
+    /// The description. It identifies the fault in its room.
     #[input(Text<1, REASON_CHARS_MAX>)]
     pub description: String,
 }
