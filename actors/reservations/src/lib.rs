@@ -328,6 +328,7 @@ impl Service for Reservations {
             | Query::ListAccountEntries(_)
             | Query::ListAdjustments(_)
             | Query::ListSales(_)
+            | Query::ListChangedSales(_)
             | Query::ListEnquiries(_)
             | Query::ListFolioLines(_)
             | Query::ListRegister(_)

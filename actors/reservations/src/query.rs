@@ -105,6 +105,7 @@ pub(crate) fn dispatch(
         Query::GetChartChanges(request) => crate::rooms::chart_updates::get(view, caller, &request)?.into(),
         Query::GetCashDay(request) => books::cash_book::queries::get_day(view, caller, &request)?.into(),
         Query::GetSale(request) => books::sales::get(view, caller, &request)?.into(),
+        Query::ListChangedSales(request) => books::sales::list_changed(view, caller, &request)?.into(),
         Query::ListSales(request) => books::sales::list(view, caller, &request)?.into(),
         Query::GetJournal(request) => books::queries::get_journal(view, caller, &request)?.into(),
         Query::ListClosedDays(request) => books::queries::list_closed_days(view, caller, &request)?.into(),

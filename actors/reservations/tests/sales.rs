@@ -2,8 +2,9 @@
 
 use contracts::events::{self, EventType, Events, SecurityKind};
 use contracts::reservations::{
-    AdjustmentKind, CashKind, GetBalances, GetCashDay, GetReport, GetSale, InvalidField, ListSales, NewLine,
-    NewSaleLine, Nights, PostLine, RecordCash, RecordSale, Refusal, ReverseSale, Sale, SaleRefusal,
+    AdjustmentKind, CashKind, GetBalances, GetCashDay, GetReport, GetSale, InvalidField, ListChangedSales,
+    ListSales, NewLine, NewSaleLine, Nights, PostLine, RecordCash, RecordSale, Refusal, ReverseSale, Sale,
+    SaleRefusal,
 };
 use domain::{Article, Date, ExtraId, ExtraTax, HotelMethod, Liability, Percent};
 
@@ -121,6 +122,23 @@ fn a_sale_is_journalled_with_its_vat_its_liabilities_and_its_rounding() {
     assert_eq!(adjustments(&bench), [(AdjustmentKind::TipPayout, 200)]);
     let page = |before| bench.call(&clerk(), ListSales { hotel: hotel().id, before, limit: 1 }).unwrap();
     assert_eq!([None, Some(2), Some(1)].map(page), [vec![by_card], vec![sale], vec![]]);
+    check(&bench);
+}
+
+#[test]
+fn a_copy_gets_an_old_sale_again_when_it_is_reversed() {
+    let bench = shop();
+    let [first, second] = [(); 2].map(|()| sell_basket(&bench));
+    let changed = |after| {
+        let found = bench.call(&clerk(), ListChangedSales { hotel: hotel().id, after, limit: 10 }).unwrap();
+        Vec::from_iter(found.iter().map(|sale| sale.number))
+    };
+    assert_eq!(changed((first.at, 0)), [1, 2]);
+    assert!(changed((second.at, 2)).is_empty());
+    bench.advance_secs(60);
+    reverse(&bench, 1, "Entered twice").unwrap();
+    assert_eq!(changed((second.at, 2)), [1]);
+    assert_eq!(changed((first.at, 0)), [2, 1]);
     check(&bench);
 }
 

@@ -2,7 +2,8 @@
 
 use api_types::{Body, Money, PaymentMethodCode, Schema, date, id_in_path, scope};
 use contracts::reservations::{
-    self as contract, GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, SaleReverse,
+    self as contract, GetSale, ListChangedSales, ListSales, NewSaleLine, RecordSale, ReverseSale,
+    SALE_LINES_MAX, SaleReverse,
 };
 use domain::Liability;
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
@@ -41,6 +42,8 @@ struct Sale {
     sale_number: u32,
     /// When it was made.
     created_at: edge::Instant,
+    /// When it was made, or reversed.
+    updated_at: edge::Instant,
     /// The business date.
     date: edge::Date,
     /// The items that were sold.
@@ -106,6 +109,7 @@ impl SaleLineCreate {
 
 impl From<contract::Sale> for Sale {
     fn from(sale: contract::Sale) -> Self {
+        let updated_at = sale.updated_at().into();
         let line = |line: contract::SaleLine| SaleLine {
             description: line.name,
             extra_id: line.extra.map(|id| id.to_string()),
@@ -122,6 +126,7 @@ impl From<contract::Sale> for Sale {
         };
         Self {
             sale_number: sale.number,
+            updated_at,
             created_at: sale.at.into(),
             date: date(sale.date),
             taxes: sale.taxes().into_iter().map(FolioTax::from).collect(),
@@ -147,11 +152,21 @@ impl Api {
         #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
+        /// Only if made or reversed at or after this instant, in the order of the changes
+        updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Sale>>, ApiError> {
         let hotel = id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
+        if let Some(edge::Instant(since)) = updated_since.0 {
+            let list = ("listSales by change", hotel, since);
+            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, 0));
+            let request = ListChangedSales { hotel, after, limit: limit.0.get() as u32 + 1 };
+            let found = self.0.call(&caller.call(), request).await?;
+            let page = cursors.page(found, limit.0, &list, |sale| (sale.updated_at(), sale.number));
+            return Ok(Json(page.map(Sale::from)));
+        }
         let list = ("listSales", hotel);
         let before: Option<u32> = cursors.decode(&list, cursor.0)?;
         let request = ListSales { hotel, before, limit: limit.0.get() as u32 + 1 };

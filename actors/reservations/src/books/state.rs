@@ -72,6 +72,14 @@ group::trees!(
     pub(crate) const SALES: Tree<(HotelId, u32, u32), Sale> =
         Tree::new(194, "sales").by_slot(|(hotel, ..)| hotel.slot()).finished();
 
+    /// The sales by the hotel, the series, the time of their last change, and their numbers.
+    pub(crate) const SALES_BY_CHANGE: Index<(HotelId, u32, Timestamp, u32)> = Index::new(
+        243,
+        "sales by change",
+        &SALES.keys(|&(hotel, series, number), sale| Some((hotel, series, sale.updated_at(), number))),
+    )
+    .finished();
+
     /// The sales that were reversed, by the hotel, the series, the date of the reversal, and their numbers.
     pub(crate) const REVERSED_SALES: Index<(HotelId, u32, Date, u32)> = Index::new(
         239,

@@ -3,15 +3,15 @@
 pub(crate) mod till;
 
 use contracts::reservations::{
-    Figures, GetSale, InvalidField, LedgerAccount, ListSales, Measure, Origin, PaymentKind, Refusal,
-    RevenueKind, SALE_PAGE_MAX, Sale, SaleLine, SaleRefusal, Subject, WriteOffKind,
+    Figures, GetSale, InvalidField, LedgerAccount, ListChangedSales, ListSales, Measure, Origin, PaymentKind,
+    Refusal, RevenueKind, SALE_PAGE_MAX, Sale, SaleLine, SaleRefusal, Subject, WriteOffKind,
 };
 use contracts::scope;
 use domain::{HotelId, TaxKind};
 use group::{Turn, View};
 use protocol::Principal;
 
-use super::state::{BOOKS, SALES};
+use super::state::{BOOKS, SALES, SALES_BY_CHANGE};
 use super::{Books, Dated, Entering};
 use crate::{Reservations, access};
 
@@ -26,6 +26,19 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListSales) -> 
     let before = books.sale_key(request.before.unwrap_or(u32::MAX));
     let earlier = view.scan_after(&SALES, &(books.hotel, books.series), &before, true);
     Ok(earlier.take((request.limit as usize).min(SALE_PAGE_MAX)).map(|(_, sale)| sale).collect())
+}
+
+pub(crate) fn list_changed(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListChangedSales,
+) -> Result<Vec<Sale>, Refusal> {
+    access::require(caller, request.hotel, scope::PAYMENTS_READ)?;
+    let Some(books) = view.get(&BOOKS, &request.hotel) else { return Ok(Vec::new()) };
+    let after = (books.hotel, books.series, request.after.0, request.after.1);
+    let later = view.scan_after(&SALES_BY_CHANGE, &(books.hotel, books.series), &after, false);
+    let page = later.take((request.limit as usize).min(SALE_PAGE_MAX));
+    Ok(page.filter_map(|((.., number), ())| view.get(&SALES, &books.sale_key(number))).collect())
 }
 
 pub(crate) fn read(view: &View<'_>, hotel: HotelId, number: u32) -> Option<Sale> {

@@ -63,6 +63,11 @@ pub struct SaleReversal {
 }
 
 impl Sale {
+    /// When it was made, or reversed.
+    pub fn updated_at(&self) -> Timestamp {
+        self.reversal.as_ref().map_or(self.at, |reversal| reversal.at)
+    }
+
     /// The sum of its lines.
     pub fn total(&self) -> i64 {
         self.lines.iter().map(|line| line.amount).sum()
@@ -146,6 +151,17 @@ pub struct ReverseSale {
 pub struct GetSale {
     pub hotel: HotelId,
     pub number: u32,
+}
+
+/// Reads one page of a hotel's sales, in the order of their last changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Sale>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
+pub struct ListChangedSales {
+    pub hotel: HotelId,
+    /// Only those after this [`Sale::updated_at`] and number.
+    pub after: (Timestamp, u32),
+    /// At most [`SALE_PAGE_MAX`].
+    pub limit: u32,
 }
 
 /// Reads one page of a hotel's sales, the latest first.
