@@ -31,8 +31,9 @@ fn city_hotels() -> Vec<Value> {
     for city in CITIES {
         assert!(hotels.iter().any(|hotel| hotel.city == city), "the demo has no hotel in {city}");
     }
-    let line =
-        |hotel: &domain::Hotel| HotelInput::shape().readable(&HotelInput::write(&HotelInput::shown(hotel)));
+    let line = |hotel: &domain::Hotel| {
+        HotelInput::shape().readable(&HotelInput::write(&HotelInput::exported(hotel)))
+    };
     hotels.iter().map(line).collect()
 }
 

@@ -43,7 +43,16 @@ async fn prices_change_only_as_they_are_meant_and_from_the_version_that_was_read
     assert_eq!(price().await, usual);
 
     let mut free = update(json!({"amount": 0}));
-    assert_eq!(put("", &free, "*").await.json["errors"][0]["code"], "invalid-zero-price");
+    let mut reversed = free.clone();
+    reversed["to"] = json!("2026-11-30");
+    let refused = put("", &reversed, "*").await;
+    let codes =
+        refused.json["errors"].as_array().unwrap().iter().map(|error| error["code"].as_str().unwrap());
+    assert_eq!(
+        (refused.status, Vec::from_iter(codes)),
+        (400, vec!["ends-before-start", "invalid-zero-price"])
+    );
+    assert_eq!(put("", &free, "*").await.status, 400);
     free["allow_zero_price"] = json!(true);
     assert_eq!(put("", &free, "*").await.status, 200);
     assert_eq!(price().await, 0);
@@ -56,7 +65,19 @@ async fn prices_change_only_as_they_are_meant_and_from_the_version_that_was_read
     let before_plan = tag().await;
     let plan = format!("{path}/rate-plans/{}", room_type["rate_plans"][0]["id"].as_str().unwrap());
     let patch = async |body: Value| api.send(&admin, "PATCH", &plan, Some(body.to_string()), &[]).await;
+    let dry_run = async |body: Value| {
+        api.send(&admin, "PATCH", &format!("{plan}?dry_run=true"), Some(body.to_string()), &[]).await
+    };
+    assert_eq!(dry_run(json!({"amount": 777})).await.json["amount"], 777);
+    assert_eq!(dry_run(json!({"amount": 0})).await.status, 400);
+    assert_eq!(tag().await, before_plan);
     assert_eq!(patch(json!({"amount": 0})).await.json["errors"][0]["pointer"], "/allow_zero_price");
     assert_eq!(patch(json!({"amount": 0, "allow_zero_price": true})).await.status, 200);
     assert_eq!(put("", &dear, &before_plan).await.status, 412);
+
+    // The confirmation is for one request: it is not read back, and covers no further price of 0.
+    assert_eq!(api.get(&admin, &plan).await.json.get("allow_zero_price"), None);
+    assert_eq!(patch(json!({"name": "On the house"})).await.status, 200);
+    let further = patch(json!({"adult_amounts": {"1": 0}})).await;
+    assert_eq!(further.json["errors"][0]["code"], "invalid-zero-price", "{}", further.text);
 }

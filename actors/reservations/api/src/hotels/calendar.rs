@@ -203,7 +203,8 @@ impl Api {
             hotel,
             edits: edits.collect(),
             expect: expected_version(if_match)?,
-            allows_zero_price: !room_types.iter().flat_map(|one| &one.updates).any(Changes::has_unmeant_zero),
+            // Each update has checked its own prices.
+            allows_zero_price: true,
             is_dry_run,
         };
         let outcome = self.0.call(&caller.call(), request).await?;

@@ -163,11 +163,19 @@ pub(super) struct Entries<'a> {
     room_type: Option<RoomTypeId>,
     /// The version that the hotel must have.
     expect: Option<u32>,
+    is_dry_run: bool,
 }
 
 impl<'a> Entries<'a> {
     pub(super) fn of(shared: &'a Shared, caller: &'a SignedIn, hotel: &str) -> Result<Self, ApiError> {
-        Ok(Self { shared, caller, hotel: api_types::id_in_path(hotel)?, room_type: None, expect: None })
+        Ok(Self {
+            shared,
+            caller,
+            hotel: api_types::id_in_path(hotel)?,
+            room_type: None,
+            expect: None,
+            is_dry_run: false,
+        })
     }
 
     pub(super) fn of_room_type(self, id: &str) -> Result<Self, ApiError> {
@@ -176,6 +184,10 @@ impl<'a> Entries<'a> {
 
     pub(super) fn if_match(self, if_match: Option<&IfMatch>) -> Result<Self, ApiError> {
         Ok(Self { expect: expected_version(if_match)?, ..self })
+    }
+
+    pub(super) fn dry_run(self, is_dry_run: bool) -> Self {
+        Self { is_dry_run, ..self }
     }
 
     pub(super) async fn list<T: Entry>(
@@ -267,7 +279,7 @@ impl<'a> Entries<'a> {
     ) -> Result<ManagedHotel, ApiError> {
         let call = self.caller.call();
         let mut entry = String::new();
-        let changed = hotels::change(&self.shared.client, &call, (self.hotel, self.expect), |found| {
+        let mut edited = |found: &ManagedHotel| {
             self.require(scope::HOTEL_WRITE)?;
             let mut input = HotelInput::of(&found.hotel);
             let room_type = self.room_type_in(&input)?;
@@ -280,8 +292,20 @@ impl<'a> Entries<'a> {
                 input.check(&mut faults);
             }
             Ok::<_, ApiError>(Edit { faults, ..Edit::from(input) })
-        });
-        changed.await?.map_err(|why| rejection(why, &entry))
+        };
+        let client = &self.shared.client;
+        let changed = if self.is_dry_run {
+            let found = self.shared.call(&call, GetManagedHotel { hotel: self.hotel }).await?;
+            if self.expect.is_some_and(|version| version != found.version) {
+                return Err(problem(Refusal::Changed).into());
+            }
+            let edit = edited(&found)?;
+            let preview = hotels::preview(client, &call, &found.hotel, &edit).await;
+            preview.map(|(hotel, _)| ManagedHotel { hotel, ..found })
+        } else {
+            hotels::change(client, &call, (self.hotel, self.expect), edited).await?
+        };
+        changed.map_err(|why| rejection(why, &entry))
     }
 
     async fn read<T: Entry>(&self) -> Result<ManagedHotel, ApiError> {

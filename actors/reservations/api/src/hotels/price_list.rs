@@ -106,11 +106,15 @@ impl Api {
         room_type_id: Path<String>,
         /// The rate plan
         rate_plan_id: Path<String>,
+        /// If true, nothing changes: the response shows the rate plan as it would be
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         change: Unchecked<Update<RatePlanInput>, true>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, &hotel_id)?
             .of_room_type(&room_type_id)?
-            .if_match(if_match.0.as_ref())?;
+            .if_match(if_match.0.as_ref())?
+            .dry_run(dry_run.0);
         entries.update::<RatePlanInput>(&rate_plan_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -197,9 +201,13 @@ impl Api {
         hotel_id: Path<String>,
         /// The extra
         extra_id: Path<String>,
+        /// If true, nothing changes: the response shows the extra as it would be
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         change: Unchecked<Update<Extra>, true>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries =
+            Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?.dry_run(dry_run.0);
         entries.update::<Extra>(&extra_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 

@@ -116,7 +116,7 @@ impl Api {
         let last = last.iter().find(|status| !status.invoice.content.is_test);
         let next = last.and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
         hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
-        let line = Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
+        let line = Creation::from(domain::input::HotelInput::exported(&hotel)).to_json_string() + "\n";
         Ok(JsonLines { name: "hotel.jsonl".to_owned(), bytes: line.into_bytes() })
     }
 

@@ -55,6 +55,15 @@ impl HotelInput {
         shown
     }
 
+    /// A stored hotel, to be imported elsewhere: its prices of 0 are meant.
+    pub fn exported(hotel: &Hotel) -> Self {
+        let mut exported = Self::shown(hotel);
+        for input in exported.rate_plans() {
+            input.allow_zero_price = rate_plan::gets_zero_price(&input.plan, None);
+        }
+        exported
+    }
+
     /// The rate plans of all room types.
     pub fn rate_plans(&mut self) -> impl Iterator<Item = &mut RatePlanInput> {
         self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans)
@@ -84,7 +93,7 @@ impl HotelInput {
                     rate_plan::refuse_negative_prices(&room_type, faults);
                 }
                 if faults.is_empty() {
-                    rate_plan::refuse_zero_prices(&room_type, &rate_plans, faults);
+                    rate_plan::refuse_zero_prices(&room_type, &rate_plans, stored, faults);
                 }
             });
             room_types.push(room_type);

@@ -32,7 +32,7 @@ pub struct RatePlanInput {
     /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only repeat them.
     #[input(Option<Via<PaymentRule>>, kept, shown)]
     pub payment: Option<PaymentTerms>,
-    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     #[input(sparse)]
     pub allow_zero_price: bool,
 }
@@ -51,7 +51,7 @@ impl RatePlanInput {
             derived_from: derivation.and_then(rule),
             cancellation: plan.cancellation_policy.is_none().then(|| plan.cancellation.clone()),
             payment: plan.payment_terms.is_none().then_some(plan.payment),
-            allow_zero_price: has_zero_price(stored),
+            allow_zero_price: false,
             plan,
         }
     }
@@ -113,16 +113,34 @@ impl RatePlanInput {
     }
 }
 
-fn has_zero_price(plan: &RatePlan) -> bool {
-    plan.amount == 0
-        || plan.rules.adult_amounts.iter().any(|(_, amount)| *amount == 0)
-        || plan.rules.seasonal_amounts.iter().any(|price| price.amount == 0)
+/// Whether a rate plan has a price of 0 that it did not have `before`.
+pub(super) fn gets_zero_price(plan: &RatePlan, before: Option<&RatePlan>) -> bool {
+    let is_new_season = |price: &SeasonalAmount| {
+        let is_same = |old: &SeasonalAmount| {
+            old.amount == 0
+                && old.season == price.season
+                && (old.season.is_some() || old.nights == price.nights)
+        };
+        before.is_none_or(|old| !old.rules.seasonal_amounts.iter().any(is_same))
+    };
+    let is_new_party = |price| before.is_none_or(|old| !old.rules.adult_amounts.contains(price));
+    (plan.amount == 0 && before.is_none_or(|old| old.amount != 0))
+        || plan.rules.adult_amounts.iter().any(|price| price.1 == 0 && is_new_party(price))
+        || plan.rules.seasonal_amounts.iter().any(|price| price.amount == 0 && is_new_season(price))
 }
 
-/// Refuses rate plans on sale with a price of 0 that is not meant. `inputs` are in the same order.
-pub(super) fn refuse_zero_prices(room_type: &RoomType, inputs: &[RatePlanInput], faults: &mut Faults) {
+/// Refuses rate plans on sale with a price of 0 that is not meant. One that was on sale before is meant. `inputs` are in the same order.
+pub(super) fn refuse_zero_prices(
+    room_type: &RoomType,
+    inputs: &[RatePlanInput],
+    stored: Option<&Hotel>,
+    faults: &mut Faults,
+) {
+    let stored = stored.and_then(|hotel| hotel.room_types.iter().find(|old| old.id == room_type.id));
     for (index, (plan, input)) in room_type.rate_plans.iter().zip(inputs).enumerate() {
-        let is_valid = input.allow_zero_price || !(room_type.active && plan.active && has_zero_price(plan));
+        let before = stored.and_then(|old| old.rate_plan(plan.id)).filter(|old| old.active);
+        let is_valid =
+            input.allow_zero_price || !(room_type.active && plan.active && gets_zero_price(plan, before));
         let path = format!("rate_plans/{index}/allow_zero_price");
         faults.require(&path, is_valid, Code::new("invalid-zero-price"));
     }
