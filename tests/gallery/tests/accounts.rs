@@ -20,7 +20,7 @@ async fn registration_and_reset_do_not_reveal_accounts() {
         .await;
     assert!(
         bad.has("Please fill this in")
-            && bad.has("not a valid email address")
+            && bad.has("Must be an email address")
             && bad.has("at least 10 characters")
     );
     let mut bodies = Vec::new();
@@ -120,7 +120,7 @@ async fn the_account_page_requires_sign_in() {
     };
     let wrong = change(&mut browser, "ada@new.example", "wrong").await;
     assert!(wrong.has("Incorrect password.") && wrong.has("ada@new.example"));
-    assert!(change(&mut browser, "ada", PASSWORD).await.has("This is not a valid email address."));
+    assert!(change(&mut browser, "ada", PASSWORD).await.has("Must be an email address"));
     let asked = change(&mut browser, "ada@new.example", PASSWORD).await;
     assert_eq!((asked.status, asked.location.as_str()), (StatusCode::SEE_OTHER, "/account"));
     assert!(browser.get("/account").await.has("We have sent you an email with a link."));

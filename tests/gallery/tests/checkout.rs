@@ -87,7 +87,7 @@ async fn submitted_values_are_kept_and_errors_are_shown_with_their_fields() {
     assert_well_formed(&again, "checkout with errors");
     assert!(
         again.has("aria-invalid=\"true\"")
-            && again.has("This is not a valid email address.")
+            && again.has("Must be an email address")
             && again.has("Your card could not be checked with the bank")
     );
     assert!(

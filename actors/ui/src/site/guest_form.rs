@@ -4,7 +4,7 @@ use contracts::reservations::{
     Guest, GuestDetails, GuestName, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Quote,
     Requests, VAT_ID_CHARS_MAX,
 };
-use contracts::users::{NAME_CHARS_MAX, check_email, check_name};
+use contracts::users::{NAME_CHARS_MAX, check_name};
 use domain::TimeOfDay;
 use domain::input::{Email, Phone};
 use input::{Input, Lines, Record, Text};
@@ -79,8 +79,6 @@ pub(super) fn read<'a>(
     }
     if form.typed("/email").is_empty() {
         form.explain("/email", text!(locale, "checkout-email-missing"));
-    } else if let Some(why) = check_email(form.typed("/email")).err().map(|why| why.words(locale)) {
-        form.explain("/email", why);
     }
     let invoice = match (typed.invoice_name, typed.invoice_address, typed.vat_id) {
         (None, None, None) => None,
