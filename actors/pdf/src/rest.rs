@@ -208,11 +208,11 @@ fn problem(refusal: Refusal) -> Problem {
         Refusal::NoTemplate => {
             Problem::new(&problem_types::NOT_FOUND).detail("There is no template with this name.")
         }
-        Refusal::BadName => Problem::new(&problem_types::INVALID).field("/name", said),
+        Refusal::BadName => Problem::new(&problem_types::INVALID).field("/name", "wrong-format", said),
         Refusal::BadTemplate { line, reason } => {
             with_line(Problem::new(&BAD_TEMPLATE), "/source", line, reason)
         }
-        Refusal::BadData(_) => Problem::new(&problem_types::INVALID).field("/data", said),
+        Refusal::BadData(_) => Problem::new(&problem_types::INVALID).field("/data", "wrong-format", said),
         Refusal::DataMismatch { line, reason } => {
             with_line(Problem::new(&DATA_MISMATCH), "/data", line, reason)
         }
@@ -233,9 +233,11 @@ fn problem(refusal: Refusal) -> Problem {
 /// The problem of a refusal in requests for documents, where the template is a field of the request.
 fn document_problem(refusal: Refusal) -> Problem {
     match refusal {
-        Refusal::NoTemplate => {
-            Problem::new(&problem_types::UNPROCESSABLE).field("/template", "there is no such template")
-        }
+        Refusal::NoTemplate => Problem::new(&problem_types::UNPROCESSABLE).field(
+            "/template",
+            "unknown-name",
+            "there is no such template",
+        ),
         Refusal::BadTemplate { line, reason } => {
             with_line(Problem::new(&BAD_TEMPLATE), "/template", line, reason)
         }
@@ -245,10 +247,12 @@ fn document_problem(refusal: Refusal) -> Problem {
 
 fn with_line(problem: Problem, pointer: &str, line: Option<u32>, reason: String) -> Problem {
     match line {
-        Some(line) => {
-            problem.with("line", &line).field(pointer, format!("line {line} of the template: {reason}"))
-        }
-        None => problem.field(pointer, reason),
+        Some(line) => problem.with("line", &line).field(
+            pointer,
+            "template-error",
+            format!("line {line} of the template: {reason}"),
+        ),
+        None => problem.field(pointer, "template-error", reason),
     }
 }
 

@@ -46,8 +46,8 @@ impl ApiError {
     }
 
     /// 400: one field is invalid, whatever the other fields and the state are.
-    pub fn invalid(pointer: impl Into<String>, detail: impl Into<String>) -> Self {
-        Problem::new(&problem_types::INVALID).field(pointer, detail).into()
+    pub fn invalid(pointer: impl Into<String>, code: &'static str, detail: impl Into<String>) -> Self {
+        Problem::new(&problem_types::INVALID).field(pointer, code, detail).into()
     }
 
     /// 401: an access token is required.
@@ -88,8 +88,8 @@ impl ApiError {
     }
 
     /// 422: each field is valid, but not in combination or not at this time.
-    pub fn unprocessable(pointer: impl Into<String>, detail: impl Into<String>) -> Self {
-        Problem::new(&problem_types::UNPROCESSABLE).field(pointer, detail).into()
+    pub fn unprocessable(pointer: impl Into<String>, code: &'static str, detail: impl Into<String>) -> Self {
+        Problem::new(&problem_types::UNPROCESSABLE).field(pointer, code, detail).into()
     }
 
     /// 429: too many requests.

@@ -94,10 +94,10 @@ impl Idempotency {
             return invalid("repeated", "given more than once");
         }
         if key.to_str().is_err() {
-            return invalid("invalid", "contains characters that are not visible ASCII");
+            return invalid("wrong-format", "contains characters that are not visible ASCII");
         }
         if !(1..=CHARS_MAX).contains(&key.len()) || !key.as_bytes().iter().all(u8::is_ascii_graphic) {
-            return invalid("invalid", "must be 1–255 visible ASCII characters");
+            return invalid("wrong-format", "must be 1–255 visible ASCII characters");
         }
         // Groups keep the keys of callers apart, but all anonymous callers are one there.
         let address = ClientAddress::of(request).ip.filter(|_| is_public);

@@ -157,8 +157,13 @@ impl Problem {
 
     /// Adds an invalid field, by JSON pointer: `/guest/email`.
     #[must_use]
-    pub fn field(mut self, pointer: impl Into<String>, detail: impl Into<String>) -> Self {
-        self.errors.push(FieldError { pointer: pointer.into(), code: "invalid", detail: detail.into() });
+    pub fn field(
+        mut self,
+        pointer: impl Into<String>,
+        code: &'static str,
+        detail: impl Into<String>,
+    ) -> Self {
+        self.errors.push(FieldError { pointer: pointer.into(), code, detail: detail.into() });
         self
     }
 
@@ -373,7 +378,7 @@ mod tests {
     fn members_have_the_order_of_the_rfc() {
         let problem = Problem::new(&problem_types::CONFLICT)
             .detail("D")
-            .field("/a", "wrong")
+            .field("/a", "invalid", "wrong")
             .with("extra", &1)
             .instance("i");
         let members = r#"{"type":"/problems/conflict","title":"The request conflicts with the current state","status":409,"detail":"D","instance":"i","errors":[{"pointer":"/a","code":"invalid","detail":"wrong"}],"extra":1}"#;

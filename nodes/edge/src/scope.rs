@@ -15,6 +15,13 @@ pub struct Scope(pub &'static str);
 #[derive(Debug, Clone, Copy)]
 pub struct AnyScope(pub &'static [Scope]);
 
+/// Scopes that are all required. An operation names it in place of a [`Scope`], and without alternatives.
+#[derive(Debug, Clone, Copy)]
+pub struct AllScopes(pub &'static [Scope]);
+
+/// Separates the names of [`AllScopes`].
+pub(crate) const AND: &str = "+";
+
 /// Reading the cluster's state.
 pub const CLUSTER_READ: Scope = Scope(protocol::scope::CLUSTER_READ);
 /// Changing the cluster.
@@ -27,6 +34,16 @@ impl OAuthScopes for Scope {
 
     fn name(&self) -> &'static str {
         self.0
+    }
+}
+
+impl OAuthScopes for AllScopes {
+    fn meta() -> Vec<MetaOAuthScope> {
+        Vec::new()
+    }
+
+    fn name(&self) -> &'static str {
+        self.0.iter().map(|scope| scope.0).collect::<Vec<_>>().join(AND).leak()
     }
 }
 

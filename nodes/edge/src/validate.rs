@@ -1,4 +1,4 @@
-//! Validation of request bodies against their schemas.
+//! Validation of request bodies and query parameters against their schemas.
 //!
 //! poem-openapi stops at the first error, names types instead of fields, prints the value, and accepts a number where the
 //! document requires a string. So each body is validated against its schema first. All errors are reported, each with the
@@ -35,8 +35,27 @@ pub(crate) fn against_schema<T: Type>(value: &Value, nulls: Nulls) -> Vec<FieldE
     check.errors
 }
 
+/// The errors of the query parameter `name`, with the same codes as those of a member of a body.
+pub(crate) fn parameter(
+    registry: &Registry,
+    schema: &MetaSchemaRef,
+    name: &str,
+    text: &str,
+) -> Vec<FieldError> {
+    let typed = match resolved(registry, schema).map(|schema| schema.ty) {
+        Some("integer") => text.parse::<i64>().ok().map(Value::from),
+        Some("number") => text.parse::<f64>().ok().map(Value::from),
+        Some("boolean") => text.parse::<bool>().ok().map(Value::from),
+        _ => None,
+    };
+    let mut check = Check { registry, nulls: Nulls::Absent, errors: Vec::new() };
+    check.value(schema, &typed.unwrap_or_else(|| text.into()), &mut format!("/{name}"), 0);
+    check.errors.truncate(1);
+    check.errors
+}
+
 /// The schemas of the type `name` and of the types in it, collected once for each type.
-fn schemas_of(name: &'static str, register: fn(&mut Registry)) -> &'static Registry {
+pub(crate) fn schemas_of(name: &'static str, register: fn(&mut Registry)) -> &'static Registry {
     static KNOWN: OnceLock<RwLock<HashMap<&'static str, &'static Registry>>> = OnceLock::new();
     let known = KNOWN.get_or_init(RwLock::default);
     if let Some(registry) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
@@ -251,14 +270,14 @@ impl Check<'_> {
                 self.wrong(pointer, "not-a-date", "must be a date of the form YYYY-MM-DD");
             }
             Some("date-time") if text.parse::<crate::Instant>().is_err() => {
-                self.wrong(pointer, "invalid", "must be an instant of the form 2026-11-23T15:00:00Z");
+                self.wrong(pointer, "not-an-instant", "must be an instant of the form 2026-11-23T15:00:00Z");
             }
             _ => {}
         }
         if let Some(rule) = &schema.pattern
             && pattern(rule).is_some_and(|pattern| !pattern.is_match(text))
         {
-            self.wrong(pointer, "invalid", format!("must match {rule}"));
+            self.wrong(pointer, "wrong-format", format!("must match {rule}"));
         }
     }
 

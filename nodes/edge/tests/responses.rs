@@ -133,19 +133,18 @@ async fn every_invalid_field_is_reported() {
         assert_eq!(named, pointers, "{change}: {problem}");
         assert!(!answer.text.contains(SECRET), "{change}: {}", answer.text);
     }
-    for (query, pointer, detail) in [
-        ("limit=101", "/limit", "must be a number from 1 to 100"),
-        ("day=2026-13-01", "/day", "must be a date of the form YYYY-MM-DD"),
-        ("title=012345678901234567890", "/title", "must satisfy maxLength(20)"),
-        ("tone=loud", "/tone", "not one of the allowed values"),
-    ] {
-        let answer = ask(&server, &format!("GET /v1/notes?{query}"), &[], "").await;
-        assert_eq!(
-            answer.problem()["errors"][0],
-            serde_json::json!({ "pointer": pointer, "code": "invalid", "detail": detail }),
-            "{query}"
-        );
-    }
+    let query = "GET /v1/notes?limit=101&day=2026-13-01&title=012345678901234567890&tone=loud&titel=A";
+    let problem = ask(&server, query, &[], "").await.problem();
+    let errors = problem["errors"].as_array().unwrap().iter();
+    let found = errors.map(|error| ["pointer", "code"].map(|member| error[member].as_str().unwrap()));
+    let expected = [
+        ["/limit", "out-of-range"],
+        ["/day", "not-a-date"],
+        ["/title", "too-long"],
+        ["/tone", "not-a-choice"],
+        ["/titel", "unknown-member"],
+    ];
+    assert_eq!(Vec::from_iter(found), expected);
 }
 
 #[tokio::test]

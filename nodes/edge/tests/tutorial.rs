@@ -88,7 +88,9 @@ const PROFILE: edge::Scope = edge::Scope("profile");
 
 fn problem(refusal: Refusal) -> Problem {
     match refusal {
-        Refusal::Taken => Problem::new(&TITLE_TAKEN).detail("Choose another title.").field("/title", "taken"),
+        Refusal::Taken => {
+            Problem::new(&TITLE_TAKEN).detail("Choose another title.").field("/title", "taken", "taken")
+        }
         Refusal::NoSuchNote => Problem::new(&problem_types::NOT_FOUND).detail("There is no such note."),
     }
 }

@@ -99,12 +99,12 @@ mod tests {
 
     #[test]
     fn a_problem_says_what_to_do() {
-        let problem = Problem::new(&problem_types::INVALID).field("/check_in", "not a date");
+        let problem = Problem::new(&problem_types::INVALID).field("/check_in", "not-a-date", "not a date");
         assert_eq!(
             text(&problem.into()),
             json!({
                 "type": "/problems/invalid-request", "detail": "Some fields of the request are invalid",
-                "errors": [{ "pointer": "/check_in", "code": "invalid", "detail": "not a date" }],
+                "errors": [{ "pointer": "/check_in", "code": "not-a-date", "detail": "not a date" }],
                 "what_to_do": "Correct the arguments that `errors` names, and call the tool again.",
             })
         );

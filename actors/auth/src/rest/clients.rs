@@ -315,7 +315,7 @@ pub(super) fn problem(refusal: Refusal) -> Problem {
         Refusal::Invalid(why) => {
             let field = why.field();
             let field = if field.starts_with("scopes") { "scope" } else { &field };
-            Problem::new(&problem_types::INVALID).field(format!("/{field}"), why.to_string())
+            Problem::new(&problem_types::INVALID).field(format!("/{field}"), "invalid", why.to_string())
         }
         Refusal::NoSuchClient => Problem::new(&problem_types::NOT_FOUND).detail("The client does not exist."),
         Refusal::ClientExists => {

@@ -71,7 +71,7 @@ fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::NoSuchFeed | Refusal::NoSuchRoom => of(&problem_types::NOT_FOUND),
         Refusal::InvalidFeedUrl | Refusal::TooManyFeeds { .. } => {
-            Problem::new(&problem_types::INVALID).field("/url", wording::for_developers(&refusal))
+            Problem::new(&problem_types::INVALID).fields([api_types::refused_field("/url", &refusal)])
         }
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
         Refusal::NoSuchMessage => of(&problem_types::NOT_FOUND),

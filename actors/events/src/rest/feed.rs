@@ -120,7 +120,9 @@ pub(super) fn parse_types(text: Option<&str>, pointer: &str) -> Result<Vec<Event
     let names =
         text.into_iter().flat_map(|text| text.split(',')).map(str::trim).filter(|name| !name.is_empty());
     let found: Result<BTreeSet<EventType>, ()> = names.map(str::parse).collect();
-    found.map(Vec::from_iter).map_err(|()| ApiError::invalid(pointer, "not an event type"))
+    found
+        .map(Vec::from_iter)
+        .map_err(|()| ApiError::invalid(pointer, "not-an-event-type", "not an event type"))
 }
 
 fn accepts_stream(request: &Request) -> bool {

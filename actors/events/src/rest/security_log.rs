@@ -172,5 +172,7 @@ impl Api {
 
 fn parse_kind(name: &str) -> Result<SecurityKind, ApiError> {
     let found = SecurityKind::ALL.iter().copied().find(|kind| kind.as_str() == name);
-    found.ok_or_else(|| ApiError::invalid("/kind", "not a kind of entry, such as sign_in.failed"))
+    found.ok_or_else(|| {
+        ApiError::invalid("/kind", "not-a-choice", "not a kind of entry, such as sign_in.failed")
+    })
 }

@@ -84,15 +84,16 @@ pub(super) fn place(
     radius_km: Option<f64>,
 ) -> Result<CityName, ApiError> {
     match (city, near) {
-        (None, None) => Err(ApiError::invalid("/city", "required, unless `near` is given")),
-        (Some(_), Some(_)) => Err(ApiError::unprocessable("/near", "not together with `city`")),
+        (None, None) => Err(ApiError::invalid("/city", "one-of", "required, unless `near` is given")),
+        (Some(_), Some(_)) => Err(ApiError::invalid("/near", "not-with", "not together with `city`")),
         (Some(_), None) if radius_km.is_some() => {
-            Err(ApiError::unprocessable("/radius_km", "only with `near`"))
+            Err(ApiError::invalid("/radius_km", "only-with", "only with `near`"))
         }
         (Some(city), None) => Ok(CityName::parse(city.trim())),
         (None, Some(near)) => Circle::parse(&near, radius_km).map(CityName::Near).ok_or_else(|| {
             ApiError::invalid(
                 "/near",
+                "wrong-format",
                 "a latitude from -90 to 90 and a longitude from -180 to 180, such as 46.02,7.75",
             )
         }),

@@ -309,14 +309,15 @@ fn stay(check_in: Option<edge::Date>, check_out: Option<edge::Date>) -> Result<O
     match (check_in, check_out) {
         (None, None) => Ok(None),
         (Some(check_in), Some(check_out)) => api_types::stay(check_in, check_out).map(Some),
-        (Some(_), None) => Err(ApiError::unprocessable("/check_out", "required with check_in")),
-        (None, Some(_)) => Err(ApiError::unprocessable("/check_in", "required with check_out")),
+        (Some(_), None) => Err(ApiError::unprocessable("/check_out", "missing", "required with check_in")),
+        (None, Some(_)) => Err(ApiError::unprocessable("/check_in", "missing", "required with check_out")),
     }
 }
 
 /// Parses numbers of stars. Duplicates are removed.
 fn parse_stars(text: Option<&str>) -> Result<Vec<u8>, ApiError> {
-    let wrong = || ApiError::invalid("/stars", "not numbers from 0 to 5, separated by commas");
+    let wrong =
+        || ApiError::invalid("/stars", "wrong-format", "not numbers from 0 to 5, separated by commas");
     let parse = |part: &str| part.trim().parse().ok().filter(|stars| *stars <= 5).ok_or_else(wrong);
     let stars: BTreeSet<u8> = parts(text).map(parse).collect::<Result<_, _>>()?;
     Ok(stars.into_iter().collect())
@@ -327,7 +328,11 @@ fn parse_amenities(text: Option<&str>) -> Result<Vec<String>, ApiError> {
     const AMENITIES_MAX: usize = 20;
     let amenities: BTreeSet<String> = parts(text).map(|part| part.trim().to_lowercase()).collect();
     if amenities.len() > AMENITIES_MAX {
-        return Err(ApiError::invalid("/amenities", format!("at most {AMENITIES_MAX} amenities")));
+        return Err(ApiError::invalid(
+            "/amenities",
+            "too-many",
+            format!("at most {AMENITIES_MAX} amenities"),
+        ));
     }
     Ok(amenities.into_iter().collect())
 }

@@ -197,7 +197,11 @@ impl PhotosApi {
         let call = caller.call();
         let added = photos::add(&self.client, &call, Upload { hotel, file, alt_text, subject }).await;
         let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
-            ApiError::unprocessable("/image", wording::words(language::Locale::DEFAULT, &error.code()))
+            ApiError::unprocessable(
+                "/image",
+                error.code().name,
+                wording::words(language::Locale::DEFAULT, &error.code()),
+            )
         })?;
         let location = format!("/v1/hotels/{hotel}/photos/{}", photo.id);
         Ok(Created::new(location, photo.version.into(), photo.into()))

@@ -62,10 +62,12 @@ impl Api {
         let to = api_types::contract_date(to.0);
         let nights = to.0.saturating_sub(from.0).saturating_add(1);
         let nights = match u32::try_from(nights) {
-            Ok(0) | Err(_) => return Err(ApiError::unprocessable("/to", "before `from`")),
+            Ok(0) | Err(_) => {
+                return Err(ApiError::unprocessable("/to", "ends-before-start", "before `from`"));
+            }
             Ok(nights) if nights > PRICED_NIGHTS_MAX => {
                 let why = format!("at most {PRICED_NIGHTS_MAX} nights, and these are {nights}");
-                return Err(ApiError::unprocessable("/to", why));
+                return Err(ApiError::unprocessable("/to", "out-of-range", why));
             }
             Ok(nights) => nights,
         };

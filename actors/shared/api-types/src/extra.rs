@@ -17,7 +17,7 @@ pub fn extra_choices(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiEr
     let parts = text.split(',').map(str::trim).filter(|part| !["", "none"].contains(part));
     let why =
         "ids of extras separated by commas, each with an optional quantity, such as `ext_…:2`; or `none`";
-    parts.map(choice).collect::<Option<_>>().ok_or_else(|| ApiError::invalid("/extras", why))
+    parts.map(choice).collect::<Option<_>>().ok_or_else(|| ApiError::invalid("/extras", "wrong-format", why))
 }
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.

@@ -53,7 +53,7 @@ impl Money {
 pub fn amount_in(money: domain::Money, currency: domain::Currency, pointer: &str) -> Result<i64, ApiError> {
     if money.currency != currency {
         let why = format!("the hotel's prices are in {currency}");
-        return Err(ApiError::unprocessable(format!("{pointer}/currency"), why));
+        return Err(ApiError::unprocessable(format!("{pointer}/currency"), "other-currency", why));
     }
     Ok(money.amount)
 }

@@ -25,7 +25,13 @@ impl From<TaxAmount> for TaxAtHotel {
 /// # Errors
 /// 400 if it contains anything else than ages from 0 to 17.
 pub fn children(text: Option<&str>) -> Result<Option<Vec<u8>>, ApiError> {
-    let wrong = || ApiError::invalid("/children", "ages from 0 to 17, separated by commas, such as `4,9`");
+    let wrong = || {
+        ApiError::invalid(
+            "/children",
+            "out-of-range",
+            "ages from 0 to 17, separated by commas, such as `4,9`",
+        )
+    };
     let age = |part: &str| {
         let age = part.trim().parse().ok().filter(|age| *age <= contracts::reservations::CHILD_AGE_MAX);
         age.ok_or_else(wrong)
@@ -47,6 +53,7 @@ where
     if guests.is_some_and(|guests| guests != all) {
         return Err(ApiError::invalid(
             "/adults",
+            "not-with",
             "must be `guests` without the `children`; one of the two is enough",
         ));
     }

@@ -25,7 +25,7 @@ impl PaymentMethodCode {
     /// If the hotel has no such active method.
     pub fn of(&self, hotel: &Hotel, pointer: &'static str) -> Result<HotelMethod, ApiError> {
         let why = "must be `cash`, `card_terminal`, `bank_transfer` or the id of an active one of the hotel's `payment_methods`";
-        hotel.method(&self.0).ok_or_else(|| ApiError::unprocessable(pointer, why))
+        hotel.method(&self.0).ok_or_else(|| ApiError::unprocessable(pointer, "not-listed", why))
     }
 }
 

@@ -2,6 +2,9 @@
 
 use domain::{StayDates, StayError};
 use edge::ApiError;
+use input::{Code, Faults};
+use language::Locale;
+use wording::Coded;
 
 /// Converts a date for the API.
 pub fn date(date: domain::Date) -> edge::Date {
@@ -18,8 +21,19 @@ pub fn contract_date(date: edge::Date) -> domain::Date {
 /// # Errors
 /// 422 that names `check_out`.
 pub fn stay(check_in: edge::Date, check_out: edge::Date) -> Result<StayDates, ApiError> {
-    StayDates::new(contract_date(check_in), contract_date(check_out))
-        .map_err(|error: StayError| ApiError::unprocessable("/check_out", error.to_string()))
+    StayDates::new(contract_date(check_in), contract_date(check_out)).map_err(|error: StayError| {
+        ApiError::unprocessable("/check_out", error.code(Locale::DEFAULT).name, error.to_string())
+    })
+}
+
+/// Checks the query parameters `from` and `to` of a period, which includes both.
+///
+/// # Errors
+/// 400 that names `to`.
+pub fn check_period(from: Option<edge::Date>, to: Option<edge::Date>) -> Result<(), ApiError> {
+    let mut faults = Faults::default();
+    faults.require("to", from.zip(to).is_none_or(|(from, to)| from <= to), Code::new("ends-before-start"));
+    faults.or(()).map_err(crate::invalid)
 }
 
 #[cfg(test)]

@@ -172,7 +172,11 @@ impl GroupsApi {
             return Err(remedy.map_or_else(problems::single_node, conflict));
         }
         if !accept_data_loss {
-            return Err(ApiError::unprocessable("/accept_data_loss", "must be true: data may be lost"));
+            return Err(ApiError::unprocessable(
+                "/accept_data_loss",
+                "not-a-choice",
+                "must be true: data may be lost",
+            ));
         }
         let replica = match unrecorded(context, &caller, &name, &on).await? {
             Some(replica) => replica,

@@ -69,9 +69,11 @@ pub fn problem(refusal: Refusal) -> Problem {
         Refusal::NotInitialized => Problem::new(&NOT_FOUNDED).detail(detail),
         Refusal::AlreadyInitialized { .. } => Problem::new(&problem_types::CONFLICT).detail(detail),
         Refusal::Fixed(_) => Problem::new(&FIXED).detail(detail),
-        Refusal::Invalid(why) => {
-            Problem::new(&problem_types::INVALID).field(format!("/{}", why.field()), why.to_string())
-        }
+        Refusal::Invalid(why) => Problem::new(&problem_types::INVALID).field(
+            format!("/{}", why.field()),
+            "invalid",
+            why.to_string(),
+        ),
         // The names in these refusals are the client's input, which is not echoed.
         Refusal::NoSuchNode { .. } => {
             Problem::new(&problem_types::NOT_FOUND).detail("There is no node with this name.")

@@ -30,7 +30,11 @@ impl RebalanceApi {
         let (context, _) = self.0.authorize(&caller, MANAGE)?;
         // Ignoring a `dry_run` in the body would start the moves.
         if edge::parse_json(&body).is_ok_and(|(body, _)| body.get("dry_run").is_some()) {
-            return Err(ApiError::invalid("/dry_run", "a query parameter, not a member of the body"));
+            return Err(ApiError::invalid(
+                "/dry_run",
+                "unknown-member",
+                "a query parameter, not a member of the body",
+            ));
         }
         let StartedMoves { plan, moves } = match dry_run.0 {
             true => {

@@ -6,21 +6,24 @@ use serde_json::{Value, json};
 use super::dictionary::DataDictionary;
 use super::schemas;
 use crate::idempotency::{self, Idempotency};
+use crate::scope::AND;
 
-/// Lists each scope that authorizes the operation as a way of its own, the narrowest first. Several scopes in one way would all
-/// be required.
+/// Lists each scope that authorizes the operation as a way of its own, the narrowest first. Several scopes in one way are all
+/// required.
 pub(super) fn list_wider_scopes(operation: &mut Value, table: Table) {
     let Some(ways) = operation.get_mut("security").and_then(Value::as_array_mut) else { return };
     let Some(at) = ways.iter().position(|way| way["oauth2"][0].is_string()) else { return };
     let named = ways[at]["oauth2"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let mut scopes: Vec<Value> = named.flat_map(|names| names.split(' ')).map(Value::from).collect();
     for row in table.0 {
-        let is_wider = scopes.iter().filter_map(Value::as_str).any(|scope| table.covers(row.name, scope));
+        let covers = |way: &str| way.split(AND).all(|scope| table.covers(row.name, scope));
+        let is_wider = scopes.iter().filter_map(Value::as_str).any(covers);
         if is_wider && !scopes.contains(&json!(row.name)) {
             scopes.push(json!(row.name));
         }
     }
-    ways.splice(at..=at, scopes.into_iter().map(|scope| json!({ "oauth2": [scope] })));
+    let way = |scopes: &str| json!({ "oauth2": Vec::from_iter(scopes.split(AND)) });
+    ways.splice(at..=at, scopes.iter().filter_map(Value::as_str).map(way));
 }
 
 /// Documents how the server treats `Idempotency-Key`.

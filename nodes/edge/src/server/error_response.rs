@@ -38,8 +38,12 @@ fn with_problem(error: poem::Error) -> Response {
 
 fn known(error: &poem::Error, sent: &Uri, template: &str) -> Option<Problem> {
     if let Some(error) = error.downcast_ref::<ParseParamError>() {
-        let problem = Problem::new(&problem_types::INVALID);
-        return Some(problem.field(format!("/{}", error.name), reason(&error.reason, sent)));
+        let (code, detail) = if error.reason.ends_with("expects an input value.") {
+            ("missing", "missing".to_owned())
+        } else {
+            ("wrong-format", reason(&error.reason, sent))
+        };
+        return Some(Problem::new(&problem_types::INVALID).field(format!("/{}", error.name), code, detail));
     }
     if error.is::<ParsePathError>() {
         return Some(Problem::new(&problem_types::NOT_FOUND).detail("No resource has this id."));
@@ -86,9 +90,6 @@ fn known(error: &poem::Error, sent: &Uri, template: &str) -> Option<Problem> {
 /// Why a parameter is invalid, from a message of poem-openapi. Generic if that message contains input of the client.
 fn reason(message: &str, sent: &Uri) -> String {
     const GENERIC: &str = "not valid";
-    if message.ends_with("expects an input value.") {
-        return "missing".to_owned();
-    }
     if let Some(rule) = message.strip_prefix("verification failed. ") {
         return format!("must satisfy {rule}");
     }

@@ -78,7 +78,7 @@ fn check_values(headers: &HeaderMap) -> Result<(), Problem> {
     for name in &READ {
         if headers.get_all(name).iter().any(|value| value.to_str().is_err()) {
             let detail = "contains characters that are not visible ASCII";
-            errors.push(FieldError::named("", &title_case(name), "invalid", detail));
+            errors.push(FieldError::named("", &title_case(name), "wrong-format", detail));
         }
     }
     if errors.is_empty() {

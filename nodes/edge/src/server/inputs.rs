@@ -7,13 +7,15 @@ use std::collections::HashMap;
 use poem::Request;
 use poem::http::{HeaderName, Method, header};
 use poem_openapi::OpenApi;
-use poem_openapi::registry::{MetaOperation, MetaParamIn, MetaSchemaRef};
+use poem_openapi::registry::{MetaOperation, MetaParamIn, MetaSchemaRef, Registry};
 use protocol::scope::Table;
 
 use super::weights::accepts;
 use crate::caller::bearer_of;
 use crate::idempotency::Idempotency;
 use crate::problem::{FieldError, Problem, problem_types};
+use crate::scope::AND;
+use crate::validate;
 
 /// Headers whose values are lists, so that they may be repeated.
 const LISTS: [HeaderName; 2] = [header::ACCEPT_LANGUAGE, HeaderName::from_static("prefer")];
@@ -27,8 +29,8 @@ pub(crate) struct Inputs {
     pub operation_id: &'static str,
     pub is_deprecated: bool,
     pub idempotency: Idempotency,
-    /// A token needs one of them, also if the operation can be used without a token.
-    scopes: Vec<&'static str>,
+    /// A token needs one scope of each list, also if the operation can be used without a token.
+    scopes: Vec<Vec<&'static str>>,
     /// Whether it is a write to something without a version.
     refuses_if_match: bool,
     query: Vec<QueryParameter>,
@@ -45,10 +47,15 @@ pub(crate) struct Inputs {
 struct QueryParameter {
     name: String,
     is_list: bool,
+    is_required: bool,
+    schema: MetaSchemaRef,
+    /// The schemas that it refers to. They are collected at the first use, so that a start does not wait for them.
+    registry: fn() -> &'static Registry,
 }
 
 /// The inputs of all operations of an API, by path (as in its document) and method.
 pub(crate) fn of_api<F: OpenApi>(scopes: Table) -> HashMap<(String, Method), Inputs> {
+    let registry = || validate::schemas_of(std::any::type_name::<F>(), F::register);
     let paths = F::meta().into_iter().flat_map(|api| api.paths);
     let operations = paths.flat_map(|path| {
         let template = path.path;
@@ -56,7 +63,7 @@ pub(crate) fn of_api<F: OpenApi>(scopes: Table) -> HashMap<(String, Method), Inp
     });
     operations
         .map(|(path, operation)| {
-            ((path.clone(), operation.method.clone()), Inputs::of(&path, &operation, scopes))
+            ((path.clone(), operation.method.clone()), Inputs::of(&path, &operation, scopes, registry))
         })
         .collect()
 }
@@ -69,7 +76,7 @@ fn produced(operation: &MetaOperation) -> Vec<&'static str> {
 }
 
 impl Inputs {
-    fn of(path: &str, operation: &MetaOperation, scopes: Table) -> Self {
+    fn of(path: &str, operation: &MetaOperation, scopes: Table, registry: fn() -> &'static Registry) -> Self {
         let takes_if_match = operation.params.iter().any(|parameter| parameter.name == "If-Match");
         let mut inputs = Self {
             idempotency: Idempotency::of(path, operation),
@@ -83,15 +90,28 @@ impl Inputs {
         };
         if let Some(named) = operation.security.iter().find_map(|way| way.get("oauth2")) {
             let named: Vec<_> = named.iter().copied().flat_map(|names| names.split(' ')).collect();
-            let (granting, count) = scopes.granting(&named);
-            inputs.scopes = granting[..count].to_vec();
+            let granting = |wanted: &[&'static str]| {
+                let (found, count) = scopes.granting(wanted);
+                found[..count].to_vec()
+            };
+            inputs.scopes = match named[..] {
+                [] => Vec::new(),
+                [all] => all.split(AND).map(|one| granting(&[one])).collect(),
+                _ => vec![granting(&named)],
+            };
         }
         for parameter in &operation.params {
             match parameter.in_type {
                 MetaParamIn::Query => {
                     let is_list =
                         matches!(&parameter.schema, MetaSchemaRef::Inline(schema) if schema.ty == "array");
-                    inputs.query.push(QueryParameter { name: parameter.name.clone(), is_list });
+                    inputs.query.push(QueryParameter {
+                        name: parameter.name.clone(),
+                        is_list,
+                        is_required: parameter.required,
+                        schema: parameter.schema.clone(),
+                        registry,
+                    });
                 }
                 MetaParamIn::Header => {
                     let name = HeaderName::try_from(parameter.name.to_ascii_lowercase());
@@ -106,8 +126,8 @@ impl Inputs {
     /// Checks a request against the documentation. `query` are the decoded parameters.
     ///
     /// # Errors
-    /// 403 when the token has none of the scopes; 406 when the client accepts no successful response; 400 with every unknown or
-    /// repeated parameter, and every header that cannot be read; 412 for a version of something that has none.
+    /// 403 when the token lacks a scope; 406 when the client accepts no successful response; 400 with every parameter that is unknown,
+    /// repeated, missing or against its schema, and every header that cannot be read; 412 for a version of something that has none.
     pub(crate) fn check(&self, request: &Request, query: &[(String, String)]) -> Result<(), Problem> {
         // 401 has precedence. The operation returns it.
         if self.lacks_token(request) {
@@ -126,7 +146,7 @@ impl Inputs {
                 errors.push(FieldError::named(
                     "",
                     name,
-                    "invalid",
+                    "wrong-format",
                     "contains characters that are not visible ASCII",
                 ));
             }
@@ -152,12 +172,9 @@ impl Inputs {
     /// A token that claims a scope falsely is refused by the group that verifies it.
     fn check_scopes(&self, request: &Request) -> Result<(), Problem> {
         let token = bearer_of(request).filter(|_| !self.scopes.is_empty());
-        match token.and_then(token::unverified_principal) {
-            Some(caller) if !self.scopes.iter().any(|scope| caller.has_scope(scope)) => {
-                Err(Problem::insufficient_scope(&self.scopes))
-            }
-            _ => Ok(()),
-        }
+        let Some(caller) = token.and_then(token::unverified_principal) else { return Ok(()) };
+        let lacking = self.scopes.iter().find(|any| !any.iter().any(|scope| caller.has_scope(scope)));
+        lacking.map_or(Ok(()), |any| Err(Problem::insufficient_scope(any)))
     }
 
     /// Checks that the client accepts a successful response.
@@ -195,7 +212,11 @@ impl Inputs {
                 Some(parameter) if !parameter.is_list && earlier.next().is_some() => {
                     ("repeated", "given more than once")
                 }
-                Some(_) if value.contains(char::REPLACEMENT_CHARACTER) => ("invalid", "not UTF-8 text"),
+                Some(_) if value.contains(char::REPLACEMENT_CHARACTER) => ("wrong-format", "not UTF-8 text"),
+                Some(QueryParameter { is_list: false, schema, registry, .. }) => {
+                    errors.extend(validate::parameter(registry(), schema, name, value));
+                    continue;
+                }
                 Some(_) => continue,
             };
             let error = FieldError::named("", name, code, detail);
@@ -203,5 +224,9 @@ impl Inputs {
                 errors.push(error);
             }
         }
+        let is_missing =
+            |known: &&QueryParameter| known.is_required && query.iter().all(|(name, _)| *name != known.name);
+        let missing = self.query.iter().filter(is_missing);
+        errors.extend(missing.map(|known| FieldError::named("", &known.name, "missing", "missing")));
     }
 }

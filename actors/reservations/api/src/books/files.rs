@@ -101,6 +101,8 @@ pub(super) fn api_error(rejected: Rejected) -> ApiError {
         Rejected::Unfit(unfit @ (Unfit::Currency(_) | Unfit::Number(..))) => {
             Problem::new(&problem_types::UNPROCESSABLE).detail(unfit.words(language::Locale::DEFAULT)).into()
         }
-        Rejected::Unfit(unfit) => ApiError::unprocessable("/to", unfit.words(language::Locale::DEFAULT)),
+        Rejected::Unfit(unfit) => {
+            ApiError::unprocessable("/to", "out-of-range", unfit.words(language::Locale::DEFAULT))
+        }
     }
 }

@@ -259,9 +259,7 @@ pub(super) fn wanted(
     languages: Option<&str>,
 ) -> Result<Wanted, ApiError> {
     let days = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
-    if days.to < days.from {
-        return Err(ApiError::invalid("/to", "must not be before `from`"));
-    }
+    api_types::check_period(Some(from), Some(to))?;
     Ok(Wanted {
         hotel: api_types::id_in_path(hotel)?,
         days,

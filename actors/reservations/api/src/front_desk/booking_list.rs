@@ -149,11 +149,13 @@ fn filter(
         company: company_id.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
         block: block_id.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
     };
-    if !filter.is_period() {
-        return Err(ApiError::invalid("/to", "before `from`"));
-    }
+    api_types::check_period(from, to)?;
     if matches!(filter.status, Some(Status::Held | Status::Expired)) {
-        return Err(ApiError::invalid("/status", "only reservations that were confirmed are listed"));
+        return Err(ApiError::invalid(
+            "/status",
+            "not-a-choice",
+            "only reservations that were confirmed are listed",
+        ));
     }
     Ok(filter)
 }

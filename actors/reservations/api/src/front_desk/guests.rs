@@ -147,7 +147,11 @@ impl Api {
         let cursors = self.0.cursors.of(&caller);
         if let Some(since) = updated_since.0.map(Timestamp::from) {
             if !text.is_empty() || in_register.0 == Some(true) {
-                return Err(ApiError::invalid("/updated_since", "cannot be combined with a search"));
+                return Err(ApiError::invalid(
+                    "/updated_since",
+                    "not-with",
+                    "cannot be combined with a search",
+                ));
             }
             let list = ("listGuests by change", hotel, since);
             let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, GuestId(0)));

@@ -113,7 +113,7 @@ impl Api {
             (check_in.0, check_out.0, "/check_out")
         };
         if other.is_some() {
-            return Err(ApiError::invalid(pointer, "not with this `status`"));
+            return Err(ApiError::invalid(pointer, "not-with", "not with this `status`"));
         }
         let request = ListStays {
             hotel: api_types::id_in_path(&hotel_id)?,

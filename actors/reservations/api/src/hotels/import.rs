@@ -151,15 +151,16 @@ pub(crate) async fn import(
 /// undefined.
 fn read(item: &str, seen: &mut BTreeSet<HotelId>) -> Result<Box<ImportLine>, ApiError> {
     if item.len() > ITEM_BYTES_MAX {
-        return Err(ApiError::invalid("", format!("a line has at most {ITEM_BYTES_MAX} bytes")));
+        return Err(ApiError::invalid("", "too-long", format!("a line has at most {ITEM_BYTES_MAX} bytes")));
     }
-    let (json, repeated) = edge::parse_json(item.trim().as_bytes())
-        .map_err(|error| ApiError::invalid("", format!("invalid JSON at column {}", error.column())))?;
+    let (json, repeated) = edge::parse_json(item.trim().as_bytes()).map_err(|error| {
+        ApiError::invalid("", "not-json", format!("invalid JSON at column {}", error.column()))
+    })?;
     if !repeated.is_empty() {
         return Err(Problem::new(&problem_types::INVALID).fields(repeated).into());
     }
     let line = ImportLine::read(json).map_err(api_types::invalid)?;
-    let taken = || ApiError::unprocessable("/reference", "an item above has the same reference");
+    let taken = || ApiError::unprocessable("/reference", "repeated", "an item above has the same reference");
     seen.insert(line.input.hotel.id).then(|| Box::new(line)).ok_or_else(taken)
 }
 

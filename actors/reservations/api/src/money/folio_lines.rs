@@ -51,10 +51,8 @@ pub(super) fn books_filter(
     to: Option<edge::Date>,
     updated_since: Option<edge::Instant>,
 ) -> Result<BooksFilter, ApiError> {
+    api_types::check_period(from, to)?;
     let from = from.map(api_types::contract_date);
     let to = to.map(api_types::contract_date);
-    if from.zip(to).is_some_and(|(from, to)| to < from) {
-        return Err(ApiError::invalid("/to", "must not be before `from`"));
-    }
     Ok(BooksFilter { from, to, updated_since: updated_since.map(Into::into) })
 }

@@ -89,7 +89,9 @@ impl Api {
         let extras = extras.0.as_deref().map(api_types::extra_choices).transpose()?;
         let changed_room = match (stay_id.0, change_of) {
             (None, _) => None,
-            (Some(_), None) => return Err(ApiError::invalid("/stay_id", "only with `reservation_id`")),
+            (Some(_), None) => {
+                return Err(ApiError::invalid("/stay_id", "only-with", "only with `reservation_id`"));
+            }
             (Some(id), Some(reservation)) => Some(api_types::stay_in_body(
                 reservation,
                 api_types::id_in_body(&id, "/stay_id")?,

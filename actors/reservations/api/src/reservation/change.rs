@@ -252,7 +252,9 @@ impl Api {
             Some(found) => (found.change_of == reservation).then_some(found.new_stay),
             None => self.0.offers.unpack(&use_cases::offers::NEW, offer),
         };
-        quote.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer for this reservation"))
+        quote.ok_or_else(|| {
+            ApiError::invalid("/offer", "not-an-offer", "not a valid offer for this reservation")
+        })
     }
 
     pub(super) async fn response(

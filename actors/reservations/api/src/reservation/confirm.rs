@@ -104,9 +104,11 @@ fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
         _ if hold.booker.email_check.is_used_up() => {
             required("No more codes can be tried. Pay the total, or book again.")
         }
-        _ if had_code => {
-            Problem::new(&problem_types::UNPROCESSABLE).field("/email_code", "not the code that was mailed")
-        }
+        _ if had_code => Problem::new(&problem_types::UNPROCESSABLE).field(
+            "/email_code",
+            "wrong-code",
+            "not the code that was mailed",
+        ),
         _ => Problem::new(&problems::EMAIL_CODE_REQUIRED)
             .detail("The guest was mailed six digits. Send them as `email_code`."),
     })

@@ -110,6 +110,7 @@ impl Api {
         if hotel.is_some() && matches!(status.0, Some(ReservationStatus::Held | ReservationStatus::Expired)) {
             return Err(ApiError::invalid(
                 "/status",
+                "not-a-choice",
                 "with `hotel_id`, only reservations that were confirmed are listed",
             ));
         }
@@ -195,8 +196,10 @@ impl Api {
         };
         let expect = expected.or(found.as_ref().map(|found| found.version));
         let invoice_address = found.as_ref().and_then(|found| found.booker.details.invoice.clone());
-        let change =
-            api_types::patched(ReservationUpdate { invoice_address, ..input::Input::blank() }, &body)?;
+        let change = api_types::patched(
+            ReservationUpdate { invoice_address, ..<ReservationUpdate as input::Input>::blank() },
+            &body,
+        )?;
         let requests = body.sent("requests", change.requests);
         let mut details = DetailsChange {
             arrival: body.sent("arrival_time", change.arrival_time),
@@ -421,6 +424,10 @@ fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
     let Some(token) = caller.unverified_principal().filter(is_of_hotels) else { return Ok(None) };
     match contracts::hotels_of(&token, scope::RESERVATIONS_READ.0)[..] {
         [hotel] => Ok(Some(hotel)),
-        _ => Err(ApiError::invalid("/hotel_id", "required, because the access token names several hotels")),
+        _ => Err(ApiError::invalid(
+            "/hotel_id",
+            "missing",
+            "required, because the access token names several hotels",
+        )),
     }
 }

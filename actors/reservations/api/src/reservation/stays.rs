@@ -179,7 +179,7 @@ impl Shared {
         let open = |offer: &str, pointer: &str| {
             self.offers
                 .unpack(&use_cases::offers::NEW, offer)
-                .ok_or_else(|| ApiError::invalid(pointer, "not a valid offer"))
+                .ok_or_else(|| ApiError::invalid(pointer, "not-an-offer", "not a valid offer"))
         };
         if let Some(offer) = chosen.offer {
             return Ok((open(&offer, "/offer")?, Vec::new()));

@@ -20,7 +20,8 @@ pub(super) fn decode_all<T: DeserializeOwned>(
     originals: impl Iterator<Item = String>,
 ) -> Result<Vec<T>, ApiError> {
     let read = |(nth, text): (usize, String)| {
-        decode(&text).map_err(|why| ApiError::unprocessable(format!("/items/{nth}/original"), why))
+        decode(&text)
+            .map_err(|why| ApiError::unprocessable(format!("/items/{nth}/original"), "wrong-format", why))
     };
     originals.enumerate().map(read).collect()
 }

@@ -103,7 +103,7 @@ fn parse_rules(services: Vec<ServiceRules>) -> Result<BTreeMap<String, Version>,
         Some((name, Version { engine: engine.parse().ok()?, service: service.parse().ok()? }))
     };
     let parsed: Option<BTreeMap<_, _>> = services.into_iter().map(parse).collect();
-    parsed.ok_or_else(|| ApiError::invalid("/services", "rules are two numbers, such as 1.2"))
+    parsed.ok_or_else(|| ApiError::invalid("/services", "wrong-format", "rules are two numbers, such as 1.2"))
 }
 
 /// Refuses an upgrade if there are obstacles.
