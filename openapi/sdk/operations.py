@@ -51,7 +51,7 @@ RESOURCES = {
     "upgrades": "cluster/upgrade",
 }
 
-# What the ids of operations call a resource, if not by its name.
+# The word for a resource in the ids of operations, if it is not its name.
 NOUNS = {
     "cashBook": "Cash",
     "channelConnections": "ChannelConnection|Channel",
@@ -200,7 +200,8 @@ def read(document: dict, path: str, method: str, operation: dict) -> Operation:
 
 def describe(operation: dict) -> str:
     """Summary, description and scopes, of which one is enough."""
-    scopes = [f"`{scope}`" for option in operation.get("security", []) for scope in option.get("oauth2", [])]
+    ways = [way["oauth2"] for way in operation.get("security", []) if way.get("oauth2")]
+    scopes = [" with ".join(f"`{scope}`" for scope in way) for way in ways]
     needs = f"Scope: {' or '.join(scopes)}." if scopes else ""
     return "\n\n".join(filter(None, [operation["summary"] + ".", operation.get("description", "").strip(), needs]))
 
@@ -275,7 +276,7 @@ def references(value: object) -> list[str]:
 
 def without_bounds(schema: dict) -> dict:
     """Removes keywords of validation, in place. The values of `properties` are schemas, whatever their names."""
-    for keyword in ("maxItems", "maxLength", "maximum", "minItems", "minLength", "minimum", "pattern", "example"):
+    for keyword in ("maxItems", "maxLength", "maxProperties", "maximum", "minItems", "minLength", "minimum", "pattern", "example"):
         schema.pop(keyword, None)
     if schema.get("format") in ("email", "password"):
         del schema["format"]

@@ -91,6 +91,11 @@ async fn nobody_gets_in_without_the_scope() {
         let names_scope = refused.status == 403 && refused.json()["scopes"][0] == *narrowest;
         found.expect(operation, names_scope, "with all other scopes", &refused);
 
+        if let Some(second) = operation.second_scope() {
+            let refused = example.request(&scene.server.admin_with_scope(narrowest).await).await;
+            let names_scope = refused.status == 403 && refused.json()["scopes"][0] == second;
+            found.expect(operation, names_scope, "without the second scope", &refused);
+        }
         if !OF_TILL.contains(&operation.name) {
             let refused = example.request(&scene.server.sign_in(&till.0, &till.1).await).await;
             found.expect(operation, refused.status == 403, "by a till", &refused);
@@ -177,6 +182,9 @@ fn the_guide_to_scopes_is_the_table() {
         if !own.is_empty() {
             writeln!(text, "| `{scope}` | {} |", code(&own)).unwrap();
         }
+    }
+    for (name, second) in all.iter().filter_map(|one| Some((one.name, one.second_scope()?))) {
+        writeln!(text, "\n`{name}` needs `{second}` as well.").unwrap();
     }
     golden(&test_support::workspace().join("openapi/guides/scopes.md"), &text);
 }

@@ -79,6 +79,7 @@ fn the_lists_that_a_copy_needs_take_updated_since() {
         "listPayments",
         "listReservations",
         "listRooms",
+        "listSales",
     ] {
         let list = all.iter().find(|one| one.name == name).unwrap_or_else(|| panic!("no operation {name}"));
         assert!(list.parameter("updated_since").is_some(), "{name}");
@@ -111,7 +112,7 @@ async fn examples_succeed_and_follow_the_conventions(is_chosen: fn(&Operation) -
             };
             let caller = match scopes.get(nth).copied() {
                 Some(scope) if !is_own(&scope) => {
-                    let all: Vec<_> = [scope].into_iter().chain(example.step.also_needs.as_deref()).collect();
+                    let all: Vec<_> = [scope].into_iter().chain(operation.second_scope()).collect();
                     scene.server.with_scope(&staff, &all.join(" ")).await
                 }
                 Some(scope) if example.step.by != Sender::Person => {

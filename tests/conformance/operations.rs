@@ -57,7 +57,12 @@ impl Operation {
         self.parameters().find(|parameter| parameter["name"] == name)
     }
 
-    /// Each of them authorizes the operation.
+    /// A scope that is required together with the narrowest of [`Self::scopes`].
+    pub fn second_scope(&self) -> Option<&'static str> {
+        self.documented["security"][0]["oauth2"][1].as_str()
+    }
+
+    /// Each of them authorizes the operation, the first with [`Self::second_scope`].
     pub fn scopes(&self) -> Vec<&'static str> {
         let ways = self.documented["security"].as_array().into_iter().flatten();
         ways.filter_map(|way| way["oauth2"][0].as_str()).collect()

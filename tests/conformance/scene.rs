@@ -49,7 +49,6 @@ pub struct Step {
     mail: Option<String>,
     until: Option<String>,
     pub by: Sender,
-    pub also_needs: Option<String>,
     pub reads: bool,
     pub impossible: Option<String>,
     pub status: Option<u16>,

@@ -58,7 +58,9 @@ async fn a_later_price_is_previewed_and_then_agreed() {
     let preview = api.post(&clerk(), &format!("{path}?dry_run=true"), price.clone()).await;
     assert_eq!(preview.json["change"]["total"]["amount"], 30_000, "{}", preview.text);
     assert_eq!(total().await, 20_000);
-    assert_eq!(api.post(&client("partner"), &path, price.clone()).await.status, 403);
+    for caller in [client("partner"), with_scope(scope::DESK_WRITE), with_scope(scope::REFUNDS_WRITE)] {
+        assert_eq!(api.post(&caller, &path, price.clone()).await.status, 403);
+    }
     for attempt in 1..=2 {
         let key = [("Idempotency-Key", "once")];
         let agreed = api.send(&clerk(), "POST", &path, Some(price.to_string()), &key).await;
