@@ -37,6 +37,40 @@ async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations()
 }
 
 #[tokio::test]
+async fn clients_and_invitations_are_only_for_hotels_that_exist() {
+    let server = TestServer::open().await;
+    let admin = server.admin().await;
+    let river = format!("/v1/hotels/{}", server.hotel_id("river").await);
+    let unknown = "/v1/hotels/htl_00000000000000000000000000";
+    let till = json!({"name": "Till", "scope": "folio:write"});
+    admin.post(&format!("{unknown}/clients"), &till).await.problem(404, "not-found");
+    let invitation = json!({"email": "friend@partner.example", "role": "manager"});
+    admin.post(&format!("{unknown}/invitations"), &invitation).await.problem(404, "not-found");
+
+    let created = admin.post(&format!("{river}/clients"), &till).await.json();
+    assert_eq!(created["client"]["scope"], till["scope"], "{created}");
+    let too_wide = json!({"name": "Till", "scope": "folio:write staff:write"});
+    admin.post(&format!("{river}/clients"), &too_wide).await.complains_of(400, "invalid-request", "/scope");
+}
+
+#[tokio::test]
+async fn faults_have_the_same_codes_in_every_service() {
+    let server = TestServer::open().await;
+    let admin = server.admin().await;
+    let webhook =
+        json!({"url": "https://partner.example/", "email": "ops", "event_types": ["reservation.created"]});
+    for (answer, code) in [
+        (admin.post("/v1/webhook-endpoints", &webhook).await, "not-an-email-address"),
+        (admin.get("/v1/events?types=reservation.eaten").await, "not-an-event-type"),
+        (admin.get("/v1/events?hotel_id=river").await, "not-an-id"),
+    ] {
+        let problem = answer.problem(400, "invalid-request");
+        let errors = problem["errors"].as_array().unwrap();
+        assert!(errors.iter().any(|error| error["code"] == code), "{problem}");
+    }
+}
+
+#[tokio::test]
 async fn a_receipt_does_not_open_its_booking_and_a_template_cannot_break_it() {
     let server = TestServer::open().await;
     let partner = server.booker().await;

@@ -1,9 +1,12 @@
 //! The OAuth clients of one hotel, for its managers.
 
-use api_types::{Body, id_in_path, scope};
-use contracts::auth::{ListHotelClients, NewHotelClient, RevokeHotelClient};
+use api_types::{Body, hotel_in_path, id_in_path, scope};
+use contracts::auth::{
+    CLIENT_NAME_CHARS_MAX, ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients,
+};
 use edge::{ApiError, Cursors, Json, NoContent, OptionalLimit, Page, Paging, Secret, SignedIn};
 use group::Client;
+use input::{Code, Faults, Input, Text};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 
@@ -13,6 +16,25 @@ use super::clients::{ClientBody, MadeClient, problem};
 pub(super) struct HotelClients {
     pub client: Client,
     pub cursors: Cursors,
+}
+
+/// A client to create for one hotel.
+#[derive(Input)]
+#[input(check = Self::check_scope)]
+struct HotelClientCreate {
+    /// The name that the hotel's logs show for its actions.
+    #[input(Text<1, CLIENT_NAME_CHARS_MAX>)]
+    name: String,
+    /// Its scopes, separated by spaces: `hotel:manage`, any that this includes, or `staff:read`.
+    #[input(Text<1, 500>)]
+    scope: String,
+}
+
+impl HotelClientCreate {
+    fn check_scope(&self, faults: &mut Faults) {
+        let are_allowed = self.scope.split_ascii_whitespace().all(is_for_hotel_clients);
+        faults.require("scope", are_allowed, Code::new("not-for-hotel-clients"));
+    }
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Clients")]
@@ -27,10 +49,13 @@ impl HotelClients {
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
-        new: Body<NewHotelClient>,
+        new: Body<HotelClientCreate>,
     ) -> Result<Secret<MadeClient>, ApiError> {
-        let created =
-            use_cases::clients::create(&self.client, &caller.call(), id_in_path(&hotel_id)?, new.0).await;
+        let call = caller.call();
+        let hotel = hotel_in_path(&self.client, &call, &hotel_id).await?;
+        let scopes = new.0.scope.split_ascii_whitespace().map(str::to_owned).collect();
+        let new = NewHotelClient { name: new.0.name, scopes };
+        let created = use_cases::clients::create(&self.client, &call, hotel, new).await;
         let (client, secret) = created.map_err(|failure| edge::api_error(failure, problem))?;
         Ok(Secret(MadeClient {
             client_id: client.id.clone(),

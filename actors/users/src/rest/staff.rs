@@ -144,7 +144,7 @@ impl StaffApi {
         hotel_id: Path<String>,
         new: Body<NewInvitation>,
     ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let hotel = api_types::hotel_in_path(&self.client, &caller.call(), &hotel_id).await?;
         let NewInvitation { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.clone(), role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;

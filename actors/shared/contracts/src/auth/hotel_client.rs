@@ -20,7 +20,7 @@ pub fn is_for_hotel_clients(name: &str) -> bool {
 
 /// A client to create for one hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
-#[input(name = "HotelClientCreate", check = Self::check_scopes)]
+#[input(check = Self::check_scopes)]
 pub struct NewHotelClient {
     /// The name that the hotel's logs show for its actions.
     #[input(Text<1, CLIENT_NAME_CHARS_MAX>)]
