@@ -96,6 +96,7 @@ impl Api {
         method = "patch",
         operation_id = "updateRatePlan"
     )]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn update_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
