@@ -1,21 +1,15 @@
-# An image of auberge, built from the root of the repository:
+# An image of a program that is built already. Its context is a folder with that program, such as the unpacked archive:
 #
-#   docker build --file nodes/deploy/Dockerfile --tag auberge .
+#   docker build --file nodes/deploy/Dockerfile --tag auberge target/release
 #
 # It runs as the user 10001 and writes to /var/lib/auberge and /tmp only, so the rest can be read-only.
 
-FROM rust:1.95-bookworm AS build
-# The toolchain of the image, not a newer one that rust-toolchain.toml would download.
-ENV RUSTUP_TOOLCHAIN=1.95.0
-WORKDIR /source
-COPY . .
-RUN cargo build --release --locked
-
-FROM debian:bookworm-slim
-COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
-COPY --from=build /source/target/release/auberge /usr/local/bin/
-RUN useradd --uid 10001 --home-dir /var/lib/auberge --no-create-home --shell /usr/sbin/nologin auberge \
+FROM docker.io/library/debian:bookworm-slim
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -r /var/lib/apt/lists/* \
+    && useradd --uid 10001 --home-dir /var/lib/auberge --no-create-home --shell /usr/sbin/nologin auberge \
     && install --directory --owner=auberge --group=auberge --mode=0700 /var/lib/auberge
+COPY auberge /usr/local/bin/
+RUN mkdir -p /usr/share/doc/auberge && auberge licenses >/usr/share/doc/auberge/THIRD-PARTY.txt
 USER 10001:10001
 WORKDIR /var/lib/auberge
 VOLUME /var/lib/auberge

@@ -1,4 +1,4 @@
-# Auberge in containers on one Linux machine, from the root of the repository:
+# Auberge in containers on one Linux machine, from the root of the repository, after `cargo build --release`:
 #
 #   docker compose --file nodes/deploy/compose.yaml --profile server up --build     # one server: http://127.0.0.1:8080
 #   docker compose --file nodes/deploy/compose.yaml --profile cluster up --build    # three nodes: http://127.0.0.1:8181
@@ -11,8 +11,8 @@ name: auberge
 x-auberge: &auberge
   image: auberge
   build:
-    context: ../..
-    dockerfile: nodes/deploy/Dockerfile
+    context: ../../target/release
+    dockerfile: ../../nodes/deploy/Dockerfile
   network_mode: host
   read_only: true
   tmpfs: [/tmp]
