@@ -38,7 +38,8 @@ SHIFT = date.today() + timedelta(days=30) - date(2027, 6, 1)
 LEFT_OUT = os.environ["LEFT_OUT"].split()
 # The guest of the examples.
 ADDRESS = "lukasz@example.org"
-NUMBERS = itertools.count(1)
+# Not from 1: the cases themselves use up the texts of the examples, such as `inn-1`.
+NUMBERS = itertools.count(100_000)
 
 
 @dataclass
@@ -153,7 +154,8 @@ class Scene:
         path, authorization = operation["path"].format(**example.path), self.authorization(name)
         is_form = "application/x-www-form-urlencoded" in operation.get("requestBody", {}).get("content", {})
         parts = {"params": example.query, "data" if is_form else "json": example.body}
-        stage.settle()
+        if operation["method"] == "get":
+            stage.settle()
         started = time.time()
         while True:
             response = stage.send(operation["method"], path, authorization, **parts)

@@ -113,10 +113,10 @@ def settle() -> None:
     Some rows stay in the outboxes, such as the fetch of a generated address. They are waited for only once.
     """
     global _stuck_rows
-    for _ in range(20):
+    for _ in range(10):
         groups = send("get", "/v1/cluster/groups", administrator()).json().get("items", [])
         rows = sum(group.get("outbox", 0) for group in groups)
         if rows <= _stuck_rows:
             break
-        time.sleep(0.02)
+        time.sleep(0.05)
     _stuck_rows = rows
