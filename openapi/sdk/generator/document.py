@@ -16,6 +16,7 @@ call. Vendor extensions pass what templates cannot find out:
 - `x-update`: a schema in which absent members mean that nothing changes
 - `x-union`, `x-events`: `Event`, and its known types; `x-event`: the schema of such a type, or `UnknownEvent`
 - `x-any`: a member that can be any JSON value
+- `x-null-values`: a map in which null removes a key
 - `x-values`: the values of an enum, with names in both styles: `CheckedIn` and `CHECKED_IN`
 - `x-go`, `x-camel`: the names of a member in Go, which writes `HotelID`, and in Java; the generator avoids names that can be used
 """
@@ -119,6 +120,7 @@ def describe(name, schema, schemas):
                 member["nullable"] = True
         member["x-doc"] = lines(description)
         member["x-any"] = not member.keys() & {"type", "allOf"}
+        member["x-null-values"] = member.get("additionalProperties", {}).get("nullable", False)
         member["x-go"] = pascal(member_name, {"id", "url"})
         member["x-camel"] = f"{member_name}Value" if member_name in JAVA_KEYWORDS else member_name[0] + pascal(member_name)[1:]
 
@@ -141,6 +143,9 @@ def flatten_events(document):
 def main(target):
     document, selected = operations.load()
     schemas = document["components"]["schemas"]
+    # Here, it is the member that can be null.
+    for name in [name for name in schemas if name.endswith("OrNull")]:
+        schemas.setdefault(name.removesuffix("OrNull"), {**schemas[name], "nullable": False})
     paths = {}
     for known in selected:
         operation = document["paths"][known.path][known.method.lower()]

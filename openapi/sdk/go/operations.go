@@ -2402,10 +2402,10 @@ func (group *CompaniesAPI) CreatePayment(ctx context.Context, hotelID string, co
 
 // CreateRefund: Record a refund to a company.
 //
-// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs
-// `refunds:write`, and people need a recent sign-in.
+// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a
+// recent sign-in.
 //
-// Scope: `billing:write` or `hotel:manage`.
+// Scope: `billing:write` with `refunds:write` or `hotel:manage`.
 func (group *CompaniesAPI) CreateRefund(ctx context.Context, hotelID string, companyID string, body *CompanyRefundCreate, options ...Option) (*CompanyEntry, error) {
 	return send[CompanyEntry](ctx, group.client, call{
 		method: http.MethodPost,
@@ -3275,15 +3275,30 @@ func (group *ExtrasAPI) ListAll(ctx context.Context, hotelID string, params *Lis
 	}}
 }
 
+// UpdateExtraParams are the parameters of Extras.Update.
+type UpdateExtraParams struct {
+	// If true, nothing changes: the response shows the extra as it would be
+	DryRun *bool
+}
+
+func (params *UpdateExtraParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
 // Update: Change an extra.
 //
 // It keeps its id under another name. Reservations keep the price that they have booked.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *ExtrasAPI) Update(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, options ...Option) (*Extra, error) {
+func (group *ExtrasAPI) Update(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, params *UpdateExtraParams, options ...Option) (*Extra, error) {
 	return send[Extra](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/hotels/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+		query:  params.query(),
 		body:   optional(body),
 	}, options)
 }
@@ -3413,11 +3428,10 @@ func (params *AgreePriceParams) query() url.Values {
 // AgreePrice: Agree a price.
 //
 // Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the
-// response shows the difference. With `dry_run` nothing else happens; without it, the token also needs
-// `refunds:write`. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422 if it is
-// the present price.
+// response shows the difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid,
+// and a higher one is due at the hotel. 422 if it is the present price.
 //
-// Scope: `desk:write` or `hotel:manage`.
+// Scope: `desk:write` with `refunds:write` or `hotel:manage`.
 func (group *FoliosAPI) AgreePrice(ctx context.Context, reservationID string, body *PriceAgreement, params *AgreePriceParams, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
@@ -6335,15 +6349,30 @@ func (group *RatePlansAPI) ListAll(ctx context.Context, hotelID string, roomType
 	}}
 }
 
+// UpdateRatePlanParams are the parameters of RatePlans.Update.
+type UpdateRatePlanParams struct {
+	// If true, nothing changes: the response shows the rate plan as it would be
+	DryRun *bool
+}
+
+func (params *UpdateRatePlanParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
 // Update: Change a rate plan.
 //
 // It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
 //
 // Scope: `hotel:write` or `hotel:manage`.
-func (group *RatePlansAPI) Update(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, body *HotelRatePlanUpdate, options ...Option) (*HotelRatePlan, error) {
+func (group *RatePlansAPI) Update(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, body *HotelRatePlanUpdate, params *UpdateRatePlanParams, options ...Option) (*HotelRatePlan, error) {
 	return send[HotelRatePlan](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
+		query:  params.query(),
 		body:   optional(body),
 	}, options)
 }
@@ -7805,6 +7834,8 @@ func (group *SalesAPI) Get(ctx context.Context, hotelID string, saleNumber int32
 
 // ListSalesParams are the parameters of Sales.List.
 type ListSalesParams struct {
+	// Only if made or reversed at or after this instant, in the order of the changes
+	UpdatedSince time.Time
 	// The maximum number of items of the page.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -7814,6 +7845,7 @@ type ListSalesParams struct {
 func (params *ListSalesParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}

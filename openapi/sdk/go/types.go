@@ -35,6 +35,24 @@ type Accounting struct {
 	FiscalYearMonth *int32 `json:"fiscal_year_month,omitempty"`
 }
 
+// Changes. Absent members are unchanged.
+type AccountingUpdate struct {
+	// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+	AccountDigits *int32 `json:"account_digits,omitempty"`
+	// The hotel's own numbers.
+	AccountNumbers *[]AccountNumber `json:"account_numbers,omitempty"`
+	// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
+	// DATEV batches and in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside
+	// Germany is offered DATEV too.
+	Chart *Nullable[ChartOfAccounts] `json:"chart,omitempty"`
+	// The number of the hotel at the tax adviser (Mandantennummer).
+	ClientNumber *int32 `json:"client_number,omitempty"`
+	// The number of the tax adviser at DATEV (Beraternummer).
+	ConsultantNumber *int32 `json:"consultant_number,omitempty"`
+	// The month with which the fiscal year begins; 1 is January.
+	FiscalYearMonth *int32 `json:"fiscal_year_month,omitempty"`
+}
+
 // The rules that the groups of a service run.
 type ActiveRules struct {
 	// The number that the upgrade leads to; absent if it does not change these rules
@@ -81,7 +99,7 @@ type AdjustmentPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+// The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
 type AgreedPriceUnit string
 
 const (
@@ -751,6 +769,18 @@ type CancellationRuleStep struct {
 	HoursBefore int32 `json:"hours_before"`
 }
 
+// Changes. Absent members are unchanged.
+type CancellationRuleUpdate struct {
+	// The fee as the price of so many first nights.
+	FeeNights *Nullable[int32] `json:"fee_nights,omitempty"`
+	// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+	FeePercent *Nullable[int32] `json:"fee_percent,omitempty"`
+	// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+	FreeUntilHours *Nullable[int32] `json:"free_until_hours,omitempty"`
+	// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+	Steps *[]CancellationRuleStep `json:"steps,omitempty"`
+}
+
 // A later cancellation fee.
 type CancellationStep struct {
 	// The fee applies after this instant.
@@ -972,8 +1002,8 @@ const (
 type ChannelConnectionUpdate struct {
 	// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
 	Active *bool `json:"active,omitempty"`
-	// Replaces the whole mapping. Its listing changes only while the connection is off.
-	Mapping *ChannelMapping `json:"mapping,omitempty"`
+	// The listing and its rooms. The listing changes only while the connection is off.
+	Mapping *ChannelMappingUpdate `json:"mapping,omitempty"`
 }
 
 // A portal's booking: either the members of its `Reservation`, or only `channel_message`.
@@ -1235,6 +1265,15 @@ type ChannelMapping struct {
 	RoomMappings []ChannelRoomMapping `json:"room_mappings"`
 }
 
+// Changes. Absent members are unchanged.
+type ChannelMappingUpdate struct {
+	// One of the connection's `listings`.
+	ExternalID *string `json:"external_id,omitempty"`
+	// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
+	// first.
+	RoomMappings *[]ChannelRoomMapping `json:"room_mappings,omitempty"`
+}
+
 // The latest message about a portal's booking.
 type ChannelMessage struct {
 	// Its amounts as they were read.
@@ -1337,7 +1376,7 @@ type ChannelPreview struct {
 	RoomPreviews []ChannelPreviewRoom `json:"room_previews"`
 }
 
-// What the channel manager's current and future bookings will become.
+// The outcome of importing the channel manager's current and future bookings.
 type ChannelPreviewBookings struct {
 	// Those that resemble an import with another number. They will wait in the inbox.
 	DoubtfulCount int32 `json:"doubtful_count"`
@@ -2581,6 +2620,18 @@ type Derivation struct {
 	RatePlanName string `json:"rate_plan_name"`
 }
 
+// Changes. Absent members are unchanged.
+type DerivationUpdate struct {
+	// Signed minor units for each room and night.
+	Amount *Nullable[int64] `json:"amount,omitempty"`
+	// Signed minor units for each night and each guest aged 2 and over.
+	AmountPerPerson *Nullable[int64] `json:"amount_per_person,omitempty"`
+	// `-10` for 10 % less.
+	Percent *Nullable[float64] `json:"percent,omitempty"`
+	// The name of a rate plan of the same room type, or its reference. It may be off sale.
+	RatePlanName *string `json:"rate_plan_name,omitempty"`
+}
+
 // A guest for whom staff books.
 type DeskGuest struct {
 	// The country of residence (ISO 3166-1 alpha-2), for statistics.
@@ -2852,7 +2903,7 @@ type Event struct {
 	Test bool `json:"test"`
 	// The type of the event.
 	Type string `json:"type"`
-	// What the event is about. Its type follows from Type, such as *ReservationEventData. It is *UnknownEventData for a type
+	// The subject of the event. Its type follows from Type, such as *ReservationEventData. It is *UnknownEventData for a type
 	// that this version of the package does not know.
 	Data any `json:"data"`
 }
@@ -3475,7 +3526,7 @@ type EventRoom struct {
 
 // A sale without a booking.
 type EventSale struct {
-	// What was paid, in minor units.
+	// The amount paid, in minor units.
 	Amount int64 `json:"amount"`
 	// The currency of `amount`.
 	Currency string `json:"currency"`
@@ -3872,6 +3923,20 @@ type ExtraTax struct {
 	Percent *float64 `json:"percent,omitempty"`
 }
 
+// Changes. Absent members are unchanged.
+type ExtraTaxUpdate struct {
+	// The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
+	ID *Nullable[string] `json:"id,omitempty"`
+	// Whether the price includes it.
+	Included *bool `json:"included,omitempty"`
+	// Its kind, which cannot be `tourist`. Absent: `vat`.
+	Kind *Nullable[TaxKind] `json:"kind,omitempty"`
+	// The name that guests see. Required, unless there is only an `id`.
+	Name *Nullable[string] `json:"name,omitempty"`
+	// Percent, with at most four decimals. Required, unless there is only an `id`.
+	Percent *Nullable[float64] `json:"percent,omitempty"`
+}
+
 // The unit that the price of an extra is for.
 type ExtraUnit string
 
@@ -3898,7 +3963,7 @@ type ExtraUpdate struct {
 	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
 	RoomTypeNames *[]string `json:"room_type_names,omitempty"`
 	// Its only tax: one of the hotel's `taxes`, whose changes it follows.
-	Tax *Nullable[ExtraTax] `json:"tax,omitempty"`
+	Tax *Nullable[ExtraTaxUpdate] `json:"tax,omitempty"`
 }
 
 // The object after the event.
@@ -4719,8 +4784,8 @@ type HotelCalendarUpdate struct {
 type HotelClientCreate struct {
 	// The name that the hotel's logs show for its actions.
 	Name string `json:"name"`
-	// Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
-	Scopes []string `json:"scopes"`
+	// Its scopes, separated by spaces: `hotel:manage`, any that this includes, or `staff:read`.
+	Scope string `json:"scope"`
 }
 
 // A hotel, with the members of an import line.
@@ -5083,7 +5148,7 @@ type HotelRatePlan struct {
 	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
 	// numbers pay `amount`, but never less than fewer adults.
 	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
 	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
 	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
 	// base.
@@ -5139,7 +5204,7 @@ type HotelRatePlanCreate struct {
 	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
 	// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
 	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
 	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
 	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
 	// base.
@@ -5207,14 +5272,14 @@ type HotelRatePlanUpdate struct {
 	Active *bool `json:"active,omitempty"`
 	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
 	// numbers pay `amount`, but never less than fewer adults.
-	AdultAmounts *map[string]int64 `json:"adult_amounts,omitempty"`
-	// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+	AdultAmounts *map[string]*int64 `json:"adult_amounts,omitempty"`
+	// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
 	AllowZeroPrice *bool `json:"allow_zero_price,omitempty"`
 	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
 	// base.
 	Amount *Nullable[int64] `json:"amount,omitempty"`
 	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
-	Cancellation *Nullable[CancellationRule] `json:"cancellation,omitempty"`
+	Cancellation *Nullable[CancellationRuleUpdate] `json:"cancellation,omitempty"`
 	// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
 	CancellationPolicy *Nullable[string] `json:"cancellation_policy,omitempty"`
 	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
@@ -5222,7 +5287,7 @@ type HotelRatePlanUpdate struct {
 	ChildAmounts *[]ChildAmount `json:"child_amounts,omitempty"`
 	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
 	// seasonal prices.
-	DerivedFrom *Nullable[Derivation] `json:"derived_from,omitempty"`
+	DerivedFrom *Nullable[DerivationUpdate] `json:"derived_from,omitempty"`
 	// Whether promotion codes do not lower its prices. Absent: they do.
 	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
 	// The most days from booking to arrival.
@@ -5240,7 +5305,7 @@ type HotelRatePlanUpdate struct {
 	Negotiated *bool `json:"negotiated,omitempty"`
 	// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
 	// repeat them.
-	Payment *Nullable[PaymentRule] `json:"payment,omitempty"`
+	Payment *Nullable[PaymentRuleUpdate] `json:"payment,omitempty"`
 	// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
 	PaymentTermsName *Nullable[string] `json:"payment_terms_name,omitempty"`
 	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
@@ -5362,7 +5427,7 @@ type HotelRoomTypeUpdate struct {
 	// The number of rooms on nights without a calendar entry.
 	Rooms *int32 `json:"rooms,omitempty"`
 	// Price factors by month and weekday.
-	Season *Nullable[SeasonFactors] `json:"season,omitempty"`
+	Season *Nullable[SeasonFactorsUpdate] `json:"season,omitempty"`
 	// The floor area in square metres. In a request, 0 removes it.
 	SizeM2 *Nullable[int32] `json:"size_m2,omitempty"`
 	// The maximum number of guests in one room.
@@ -5457,7 +5522,7 @@ type HotelUpdate struct {
 	// instead.
 	AbsorbsTaxChanges *bool `json:"absorbs_tax_changes,omitempty"`
 	// The numbers of the journal's accounts, and the details for DATEV.
-	Accounting *Nullable[Accounting] `json:"accounting,omitempty"`
+	Accounting *Nullable[AccountingUpdate] `json:"accounting,omitempty"`
 	// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
 	// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
 	// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
@@ -5507,9 +5572,9 @@ type HotelUpdate struct {
 	// The services that guests can add to a stay, and the compulsory charges.
 	Extras *[]ExtraCreate `json:"extras,omitempty"`
 	// The settings of the guest register.
-	GuestRegister *Nullable[RegisterSettings] `json:"guest_register,omitempty"`
+	GuestRegister *Nullable[RegisterSettingsUpdate] `json:"guest_register,omitempty"`
 	// The settings for invoices. Issued invoices do not change with them.
-	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
+	Invoicing *Nullable[InvoicingUpdate] `json:"invoicing,omitempty"`
 	// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
 	// default.
 	Language *Nullable[string] `json:"language,omitempty"`
@@ -5771,6 +5836,16 @@ type InvoiceAddress struct {
 	VatID string `json:"vat_id,omitempty"`
 }
 
+// Changes. Absent members are unchanged.
+type InvoiceAddressUpdate struct {
+	// Street, city and country, on one line or several.
+	Address *string `json:"address,omitempty"`
+	// The company or person.
+	Name *string `json:"name,omitempty"`
+	// The VAT identification number.
+	VatID *Nullable[string] `json:"vat_id,omitempty"`
+}
+
 // An invoice to issue.
 type InvoiceCreate struct {
 	// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
@@ -5915,6 +5990,28 @@ type Invoicing struct {
 	// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before
 	// it.
 	Prefix string `json:"prefix,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type InvoicingUpdate struct {
+	// The bank of that account.
+	Bic *Nullable[string] `json:"bic,omitempty"`
+	// Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is
+	// true without an entry in the hotel's `acknowledged_uncertified`.
+	Disabled *bool `json:"disabled,omitempty"`
+	// The number of the first invoice, to continue the series of an earlier system; 1 by default.
+	FirstNumber *Nullable[int32] `json:"first_number,omitempty"`
+	// Legal notices, such as the entry in the trade register.
+	Footer *Nullable[string] `json:"footer,omitempty"`
+	// The account for bank transfers.
+	Iban *Nullable[string] `json:"iban,omitempty"`
+	// The company or person that runs the hotel; by default the hotel's name.
+	LegalName *Nullable[string] `json:"legal_name,omitempty"`
+	// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
+	PaymentDays *Nullable[int32] `json:"payment_days,omitempty"`
+	// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before
+	// it.
+	Prefix *Nullable[string] `json:"prefix,omitempty"`
 }
 
 // An entry of the journal. Its postings add up to zero.
@@ -6589,7 +6686,7 @@ type OfferPayment struct {
 	// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its
 	// confirmation.
 	ByTransfer *bool `json:"by_transfer,omitempty"`
-	// What confirms the booking; for different rooms, the most that one of them asks for.
+	// The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
 	Due PaymentDue `json:"due"`
 	// The amount that confirms the booking.
 	DueNow Money `json:"due_now"`
@@ -6989,6 +7086,17 @@ type PaymentRule struct {
 	Percent *float64 `json:"percent,omitempty"`
 }
 
+// Changes. Absent members are unchanged.
+type PaymentRuleUpdate struct {
+	// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent,
+	// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+	ChargeDaysBefore *Nullable[int32] `json:"charge_days_before,omitempty"`
+	// The payment that is due when booking.
+	Due *PaymentDue `json:"due,omitempty"`
+	// The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+	Percent *Nullable[float64] `json:"percent,omitempty"`
+}
+
 // The settings for a card form of your own.
 type PaymentSettings struct {
 	// The bank. Money moves in the mode `live` only.
@@ -7131,7 +7239,7 @@ type PriceAgreement struct {
 	// A sealed offer as for `changeReservation`, if the price is for other dates or rooms than those that are
 	// booked.
 	Offer string `json:"offer,omitempty"`
-	// What `amount` is for.
+	// The unit of `amount`.
 	Per AgreedPriceUnit `json:"per"`
 	// Of a reservation with several rooms: the only one whose price changes.
 	StayID string `json:"stay_id,omitempty"`
@@ -7680,7 +7788,7 @@ type RefundCreate struct {
 	BeyondCredit BeyondCredit `json:"beyond_credit,omitempty"`
 	// The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by
 	// default all that is left of them. Without them, it lowers the payer's nights first.
-	LineNumbers []int64 `json:"line_numbers,omitempty"`
+	LineNumbers []int32 `json:"line_numbers,omitempty"`
 	// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
 	// payment's own method.
 	PaymentMethod string `json:"payment_method,omitempty"`
@@ -7782,6 +7890,36 @@ type RegisterEntryPage struct {
 // The details that the guest register has of each person besides the names, and how long it keeps them. A detail
 // that is asked for is required, and one that is not asked for is not stored.
 type RegisterSettings struct {
+	// Whether it asks for the home address.
+	AsksAddress *bool `json:"asks_address,omitempty"`
+	// Whether it asks for the date of birth.
+	AsksBirthDate *bool `json:"asks_birth_date,omitempty"`
+	// Whether it asks for the place of birth.
+	AsksBirthPlace *bool `json:"asks_birth_place,omitempty"`
+	// Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a
+	// room.
+	AsksDocument *bool `json:"asks_document,omitempty"`
+	// Whether it asks where a document was issued.
+	AsksIssuePlace *bool `json:"asks_issue_place,omitempty"`
+	// Whether it asks for the nationality.
+	AsksNationality *bool `json:"asks_nationality,omitempty"`
+	// Whether it asks for a second family name, as in Spain. It is never required, because many people have none.
+	AsksSecondFamilyName *bool `json:"asks_second_family_name,omitempty"`
+	// Whether it asks for the sex.
+	AsksSex *bool `json:"asks_sex,omitempty"`
+	// Whether it asks for a document's support number. It is required only for Spanish identity cards and residence
+	// permits.
+	AsksSupportNumber *bool `json:"asks_support_number,omitempty"`
+	// Whether only the first person in a room needs a document, as the head of a party in Italy.
+	FirstDocumentOnly *bool `json:"first_document_only,omitempty"`
+	// Whether entries stay for these months even if the guest's data is erased on request.
+	OutlivesErasure *bool `json:"outlives_erasure,omitempty"`
+	// Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+	RetentionMonths *int32 `json:"retention_months,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type RegisterSettingsUpdate struct {
 	// Whether it asks for the home address.
 	AsksAddress *bool `json:"asks_address,omitempty"`
 	// Whether it asks for the date of birth.
@@ -8657,7 +8795,7 @@ type ReservationUpdate struct {
 	Guest *GuestUpdate `json:"guest,omitempty"`
 	// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
 	// possible after the stay too, and a simplified invoice is then replaced when the day closes.
-	InvoiceAddress *Nullable[InvoiceAddress] `json:"invoice_address,omitempty"`
+	InvoiceAddress *Nullable[InvoiceAddressUpdate] `json:"invoice_address,omitempty"`
 	// Special requests; null removes them.
 	Requests *Nullable[string] `json:"requests,omitempty"`
 	// The names of the guests in these rooms. Other rooms are unchanged.
@@ -8841,7 +8979,7 @@ type RoomFault struct {
 	By string `json:"by"`
 	// When it was reported.
 	CreatedAt time.Time `json:"created_at"`
-	// What is wrong. It identifies the fault in its room.
+	// The description. It identifies the fault in its room.
 	Description string `json:"description"`
 	// The room.
 	RoomID string `json:"room_id"`
@@ -8860,7 +8998,7 @@ type RoomFaultPage struct {
 
 // Something in a room that needs repair.
 type RoomFaultReport struct {
-	// What is wrong. It identifies the fault in its room.
+	// The description. It identifies the fault in its room.
 	Description string `json:"description"`
 }
 
@@ -9021,6 +9159,8 @@ type Sale struct {
 	Test bool `json:"test"`
 	// The sum of its lines.
 	Total Money `json:"total"`
+	// When it was made, or reversed.
+	UpdatedAt time.Time `json:"updated_at"`
 }
 
 // A sale without a booking, with its payment.
@@ -9131,6 +9271,14 @@ type SeasonFactors struct {
 	MonthFactors []int32 `json:"month_factors"`
 	// From Monday.
 	WeekdayFactors []int32 `json:"weekday_factors"`
+}
+
+// Changes. Absent members are unchanged.
+type SeasonFactorsUpdate struct {
+	// From January.
+	MonthFactors *[]int32 `json:"month_factors,omitempty"`
+	// From Monday.
+	WeekdayFactors *[]int32 `json:"weekday_factors,omitempty"`
 }
 
 // A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
@@ -9343,7 +9491,7 @@ type StaffMember struct {
 	Email string `json:"email"`
 	// The name that the hotel keeps
 	Name string `json:"name"`
-	// The role of a member of staff at a property.
+	// The role of a member of staff at a hotel.
 	Role StaffRole `json:"role"`
 	// Whether two-step verification is on
 	TwoStep bool `json:"two_step"`
@@ -9353,7 +9501,7 @@ type StaffMember struct {
 
 // The new role of a member of staff.
 type StaffMemberUpdate struct {
-	// The role of a member of staff at a property.
+	// The role of a member of staff at a hotel.
 	Role StaffRole `json:"role"`
 }
 
@@ -9371,7 +9519,7 @@ type StaffNameCreate struct {
 	Name string `json:"name"`
 }
 
-// The role of a member of staff at a property.
+// The role of a member of staff at a hotel.
 type StaffRole string
 
 const (

@@ -47,6 +47,31 @@ pub struct Accounting {
     pub fiscal_year_month: Option<i32>,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AccountingUpdate {
+    /// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+    #[serde(rename = "account_digits", skip_serializing_if = "Option::is_none")]
+    pub account_digits: Option<i32>,
+    /// The hotel's own numbers.
+    #[serde(rename = "account_numbers", skip_serializing_if = "Option::is_none")]
+    pub account_numbers: Option<Vec<models::AccountNumber>>,
+    /// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in
+    /// DATEV batches and in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside
+    /// Germany is offered DATEV too.
+    #[serde(rename = "chart", skip_serializing_if = "Option::is_none")]
+    pub chart: Option<Option<models::ChartOfAccounts>>,
+    /// The number of the hotel at the tax adviser (Mandantennummer).
+    #[serde(rename = "client_number", skip_serializing_if = "Option::is_none")]
+    pub client_number: Option<i32>,
+    /// The number of the tax adviser at DATEV (Beraternummer).
+    #[serde(rename = "consultant_number", skip_serializing_if = "Option::is_none")]
+    pub consultant_number: Option<i32>,
+    /// The month with which the fiscal year begins; 1 is January.
+    #[serde(rename = "fiscal_year_month", skip_serializing_if = "Option::is_none")]
+    pub fiscal_year_month: Option<i32>,
+}
+
 /// The rules that the groups of a service run.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ActiveRules {
@@ -121,7 +146,7 @@ pub struct AgreePriceParams {
 }
 
 crate::values::open_enum! {
-    /// What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+    /// The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
     AgreedPriceUnit {
         Night = "night",
         Stay = "stay",
@@ -1148,6 +1173,23 @@ pub struct CancellationRuleStep {
     pub hours_before: i32,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CancellationRuleUpdate {
+    /// The fee as the price of so many first nights.
+    #[serde(rename = "fee_nights", skip_serializing_if = "Option::is_none")]
+    pub fee_nights: Option<Option<i32>>,
+    /// The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    #[serde(rename = "fee_percent", skip_serializing_if = "Option::is_none")]
+    pub fee_percent: Option<Option<i32>>,
+    /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+    #[serde(rename = "free_until_hours", skip_serializing_if = "Option::is_none")]
+    pub free_until_hours: Option<Option<i32>>,
+    /// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+    #[serde(rename = "steps", skip_serializing_if = "Option::is_none")]
+    pub steps: Option<Vec<models::CancellationRuleStep>>,
+}
+
 /// A later cancellation fee.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CancellationStep {
@@ -1452,9 +1494,9 @@ pub struct ChannelConnectionUpdate {
     /// Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// Replaces the whole mapping. Its listing changes only while the connection is off.
+    /// The listing and its rooms. The listing changes only while the connection is off.
     #[serde(rename = "mapping", skip_serializing_if = "Option::is_none")]
-    pub mapping: Option<models::ChannelMapping>,
+    pub mapping: Option<models::ChannelMappingUpdate>,
 }
 
 /// A portal's booking: either the members of its `Reservation`, or only `channel_message`.
@@ -1814,6 +1856,18 @@ pub struct ChannelMapping {
     pub room_mappings: Vec<models::ChannelRoomMapping>,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelMappingUpdate {
+    /// One of the connection's `listings`.
+    #[serde(rename = "external_id", skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
+    /// Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered
+    /// first.
+    #[serde(rename = "room_mappings", skip_serializing_if = "Option::is_none")]
+    pub room_mappings: Option<Vec<models::ChannelRoomMapping>>,
+}
+
 /// The latest message about a portal's booking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelMessage {
@@ -1949,7 +2003,7 @@ pub struct ChannelPreview {
     pub room_previews: Vec<models::ChannelPreviewRoom>,
 }
 
-/// What the channel manager's current and future bookings will become.
+/// The outcome of importing the channel manager's current and future bookings.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelPreviewBookings {
     /// Those that resemble an import with another number. They will wait in the inbox.
@@ -3767,6 +3821,23 @@ pub struct Derivation {
     pub rate_plan_name: String,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DerivationUpdate {
+    /// Signed minor units for each room and night.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Option<i64>>,
+    /// Signed minor units for each night and each guest aged 2 and over.
+    #[serde(rename = "amount_per_person", skip_serializing_if = "Option::is_none")]
+    pub amount_per_person: Option<Option<i64>>,
+    /// `-10` for 10 % less.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<Option<f64>>,
+    /// The name of a rate plan of the same room type, or its reference. It may be off sale.
+    #[serde(rename = "rate_plan_name", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_name: Option<String>,
+}
+
 /// A guest for whom staff books.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskGuest {
@@ -4842,7 +4913,7 @@ pub struct EventRoom {
 /// A sale without a booking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EventSale {
-    /// What was paid, in minor units.
+    /// The amount paid, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The currency of `amount`.
@@ -5438,6 +5509,26 @@ pub struct ExtraTax {
     pub percent: Option<f64>,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraTaxUpdate {
+    /// The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<Option<String>>,
+    /// Whether the price includes it.
+    #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
+    pub included: Option<bool>,
+    /// Its kind, which cannot be `tourist`. Absent: `vat`.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<Option<models::TaxKind>>,
+    /// The name that guests see. Required, unless there is only an `id`.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<Option<String>>,
+    /// Percent, with at most four decimals. Required, unless there is only an `id`.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<Option<f64>>,
+}
+
 crate::values::open_enum! {
     /// The unit that the price of an extra is for.
     ExtraUnit {
@@ -5472,7 +5563,7 @@ pub struct ExtraUpdate {
     pub room_type_names: Option<Vec<String>>,
     /// Its only tax: one of the hotel's `taxes`, whose changes it follows.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
-    pub tax: Option<Option<models::ExtraTax>>,
+    pub tax: Option<Option<models::ExtraTaxUpdate>>,
 }
 
 /// The object after the event.
@@ -7013,9 +7104,9 @@ pub struct HotelClientCreate {
     /// The name that the hotel's logs show for its actions.
     #[serde(rename = "name")]
     pub name: String,
-    /// Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
-    #[serde(rename = "scopes")]
-    pub scopes: Vec<String>,
+    /// Its scopes, separated by spaces: `hotel:manage`, any that this includes, or `staff:read`.
+    #[serde(rename = "scope")]
+    pub scope: String,
 }
 
 /// A hotel, with the members of an import line.
@@ -7546,7 +7637,7 @@ pub struct HotelRatePlan {
     /// numbers pay `amount`, but never less than fewer adults.
     #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
     pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
     pub allow_zero_price: Option<bool>,
     /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
@@ -7625,7 +7716,7 @@ pub struct HotelRatePlanCreate {
     /// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
     #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
     pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
     pub allow_zero_price: Option<bool>,
     /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
@@ -7719,8 +7810,8 @@ pub struct HotelRatePlanUpdate {
     /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
     /// numbers pay `amount`, but never less than fewer adults.
     #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
-    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    pub adult_amounts: Option<std::collections::HashMap<String, Option<i64>>>,
+    /// Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     #[serde(rename = "allow_zero_price", skip_serializing_if = "Option::is_none")]
     pub allow_zero_price: Option<bool>,
     /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
@@ -7729,7 +7820,7 @@ pub struct HotelRatePlanUpdate {
     pub amount: Option<Option<i64>>,
     /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
     #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
-    pub cancellation: Option<Option<models::CancellationRule>>,
+    pub cancellation: Option<Option<models::CancellationRuleUpdate>>,
     /// The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
     #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
     pub cancellation_policy: Option<Option<String>>,
@@ -7740,7 +7831,7 @@ pub struct HotelRatePlanUpdate {
     /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
     /// seasonal prices.
     #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
-    pub derived_from: Option<Option<models::Derivation>>,
+    pub derived_from: Option<Option<models::DerivationUpdate>>,
     /// Whether promotion codes do not lower its prices. Absent: they do.
     #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
     pub excludes_promotions: Option<bool>,
@@ -7766,7 +7857,7 @@ pub struct HotelRatePlanUpdate {
     /// The payment terms. Without them and `payment_terms_name`, the total is paid at once; with those, they can only
     /// repeat them.
     #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
-    pub payment: Option<Option<models::PaymentRule>>,
+    pub payment: Option<Option<models::PaymentRuleUpdate>>,
     /// The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
     #[serde(rename = "payment_terms_name", skip_serializing_if = "Option::is_none")]
     pub payment_terms_name: Option<Option<String>>,
@@ -7941,7 +8032,7 @@ pub struct HotelRoomTypeUpdate {
     pub rooms: Option<i32>,
     /// Price factors by month and weekday.
     #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
-    pub season: Option<Option<models::SeasonFactors>>,
+    pub season: Option<Option<models::SeasonFactorsUpdate>>,
     /// The floor area in square metres. In a request, 0 removes it.
     #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
     pub size_m2: Option<Option<i32>>,
@@ -8072,7 +8163,7 @@ pub struct HotelUpdate {
     pub absorbs_tax_changes: Option<bool>,
     /// The numbers of the journal's accounts, and the details for DATEV.
     #[serde(rename = "accounting", skip_serializing_if = "Option::is_none")]
-    pub accounting: Option<Option<models::Accounting>>,
+    pub accounting: Option<Option<models::AccountingUpdate>>,
     /// The features that the hotel may use although its country requires a certified system, which Auberge is not. In
     /// such a country, `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With
     /// one, that is recorded in the security log. A change of the country clears the list. Omitted if it is empty.
@@ -8143,10 +8234,10 @@ pub struct HotelUpdate {
     pub extras: Option<Vec<models::ExtraCreate>>,
     /// The settings of the guest register.
     #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
-    pub guest_register: Option<Option<models::RegisterSettings>>,
+    pub guest_register: Option<Option<models::RegisterSettingsUpdate>>,
     /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
-    pub invoicing: Option<Option<models::Invoicing>>,
+    pub invoicing: Option<Option<models::InvoicingUpdate>>,
     /// The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by
     /// default.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
@@ -8541,6 +8632,20 @@ pub struct InvoiceAddress {
     pub vat_id: Option<String>,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceAddressUpdate {
+    /// Street, city and country, on one line or several.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// The company or person.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The VAT identification number.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<Option<String>>,
+}
+
 /// An invoice to issue.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceCreate {
@@ -8776,6 +8881,37 @@ pub struct Invoicing {
     /// it.
     #[serde(rename = "prefix", skip_serializing_if = "Option::is_none")]
     pub prefix: Option<String>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoicingUpdate {
+    /// The bank of that account.
+    #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
+    pub bic: Option<Option<String>>,
+    /// Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is
+    /// true without an entry in the hotel's `acknowledged_uncertified`.
+    #[serde(rename = "disabled", skip_serializing_if = "Option::is_none")]
+    pub disabled: Option<bool>,
+    /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
+    #[serde(rename = "first_number", skip_serializing_if = "Option::is_none")]
+    pub first_number: Option<Option<i32>>,
+    /// Legal notices, such as the entry in the trade register.
+    #[serde(rename = "footer", skip_serializing_if = "Option::is_none")]
+    pub footer: Option<Option<String>>,
+    /// The account for bank transfers.
+    #[serde(rename = "iban", skip_serializing_if = "Option::is_none")]
+    pub iban: Option<Option<String>>,
+    /// The company or person that runs the hotel; by default the hotel's name.
+    #[serde(rename = "legal_name", skip_serializing_if = "Option::is_none")]
+    pub legal_name: Option<Option<String>>,
+    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
+    #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
+    pub payment_days: Option<Option<i32>>,
+    /// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before
+    /// it.
+    #[serde(rename = "prefix", skip_serializing_if = "Option::is_none")]
+    pub prefix: Option<Option<String>>,
 }
 
 /// An entry of the journal. Its postings add up to zero.
@@ -9846,6 +9982,9 @@ pub struct ListRoomsParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListSalesParams {
+    /// Only if made or reversed at or after this instant, in the order of the changes
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -10762,7 +10901,7 @@ pub struct OfferPayment {
     /// confirmation.
     #[serde(rename = "by_transfer", skip_serializing_if = "Option::is_none")]
     pub by_transfer: Option<bool>,
-    /// What confirms the booking; for different rooms, the most that one of them asks for.
+    /// The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
     /// The amount that confirms the booking.
@@ -11424,6 +11563,21 @@ pub struct PaymentRule {
     pub percent: Option<f64>,
 }
 
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentRuleUpdate {
+    /// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent,
+    /// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+    #[serde(rename = "charge_days_before", skip_serializing_if = "Option::is_none")]
+    pub charge_days_before: Option<Option<i32>>,
+    /// The payment that is due when booking.
+    #[serde(rename = "due", skip_serializing_if = "Option::is_none")]
+    pub due: Option<models::PaymentDue>,
+    /// The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<Option<f64>>,
+}
+
 /// The settings for a card form of your own.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentSettings {
@@ -11663,7 +11817,7 @@ pub struct PriceAgreement {
     /// booked.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
-    /// What `amount` is for.
+    /// The unit of `amount`.
     #[serde(rename = "per")]
     pub per: models::AgreedPriceUnit,
     /// Of a reservation with several rooms: the only one whose price changes.
@@ -12409,7 +12563,7 @@ pub struct RefundCreate {
     /// The folio's charges that the discount lowers. It then takes back exactly their taxes, and `amount` is by
     /// default all that is left of them. Without them, it lowers the payer's nights first.
     #[serde(rename = "line_numbers", skip_serializing_if = "Option::is_none")]
-    pub line_numbers: Option<Vec<i64>>,
+    pub line_numbers: Option<Vec<i32>>,
     /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the
     /// payment's own method.
     #[serde(rename = "payment_method", skip_serializing_if = "Option::is_none")]
@@ -12606,6 +12760,49 @@ pub struct RegisterEntryPage {
 /// that is asked for is required, and one that is not asked for is not stored.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RegisterSettings {
+    /// Whether it asks for the home address.
+    #[serde(rename = "asks_address", skip_serializing_if = "Option::is_none")]
+    pub asks_address: Option<bool>,
+    /// Whether it asks for the date of birth.
+    #[serde(rename = "asks_birth_date", skip_serializing_if = "Option::is_none")]
+    pub asks_birth_date: Option<bool>,
+    /// Whether it asks for the place of birth.
+    #[serde(rename = "asks_birth_place", skip_serializing_if = "Option::is_none")]
+    pub asks_birth_place: Option<bool>,
+    /// Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a
+    /// room.
+    #[serde(rename = "asks_document", skip_serializing_if = "Option::is_none")]
+    pub asks_document: Option<bool>,
+    /// Whether it asks where a document was issued.
+    #[serde(rename = "asks_issue_place", skip_serializing_if = "Option::is_none")]
+    pub asks_issue_place: Option<bool>,
+    /// Whether it asks for the nationality.
+    #[serde(rename = "asks_nationality", skip_serializing_if = "Option::is_none")]
+    pub asks_nationality: Option<bool>,
+    /// Whether it asks for a second family name, as in Spain. It is never required, because many people have none.
+    #[serde(rename = "asks_second_family_name", skip_serializing_if = "Option::is_none")]
+    pub asks_second_family_name: Option<bool>,
+    /// Whether it asks for the sex.
+    #[serde(rename = "asks_sex", skip_serializing_if = "Option::is_none")]
+    pub asks_sex: Option<bool>,
+    /// Whether it asks for a document's support number. It is required only for Spanish identity cards and residence
+    /// permits.
+    #[serde(rename = "asks_support_number", skip_serializing_if = "Option::is_none")]
+    pub asks_support_number: Option<bool>,
+    /// Whether only the first person in a room needs a document, as the head of a party in Italy.
+    #[serde(rename = "first_document_only", skip_serializing_if = "Option::is_none")]
+    pub first_document_only: Option<bool>,
+    /// Whether entries stay for these months even if the guest's data is erased on request.
+    #[serde(rename = "outlives_erasure", skip_serializing_if = "Option::is_none")]
+    pub outlives_erasure: Option<bool>,
+    /// Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+    #[serde(rename = "retention_months", skip_serializing_if = "Option::is_none")]
+    pub retention_months: Option<i32>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegisterSettingsUpdate {
     /// Whether it asks for the home address.
     #[serde(rename = "asks_address", skip_serializing_if = "Option::is_none")]
     pub asks_address: Option<bool>,
@@ -13965,7 +14162,7 @@ pub struct ReservationUpdate {
     /// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
     /// possible after the stay too, and a simplified invoice is then replaced when the day closes.
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
-    pub invoice_address: Option<Option<models::InvoiceAddress>>,
+    pub invoice_address: Option<Option<models::InvoiceAddressUpdate>>,
     /// Special requests; null removes them.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<Option<String>>,
@@ -14270,7 +14467,7 @@ pub struct RoomFault {
     /// When it was reported.
     #[serde(rename = "created_at")]
     pub created_at: String,
-    /// What is wrong. It identifies the fault in its room.
+    /// The description. It identifies the fault in its room.
     #[serde(rename = "description")]
     pub description: String,
     /// The room.
@@ -14296,7 +14493,7 @@ pub struct RoomFaultPage {
 /// Something in a room that needs repair.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomFaultReport {
-    /// What is wrong. It identifies the fault in its room.
+    /// The description. It identifies the fault in its room.
     #[serde(rename = "description")]
     pub description: String,
 }
@@ -14543,6 +14740,9 @@ pub struct Sale {
     /// The sum of its lines.
     #[serde(rename = "total")]
     pub total: models::Money,
+    /// When it was made, or reversed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
 }
 
 /// A sale without a booking, with its payment.
@@ -14801,6 +15001,17 @@ pub struct SeasonFactors {
     /// From Monday.
     #[serde(rename = "weekday_factors")]
     pub weekday_factors: Vec<i32>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SeasonFactorsUpdate {
+    /// From January.
+    #[serde(rename = "month_factors", skip_serializing_if = "Option::is_none")]
+    pub month_factors: Option<Vec<i32>>,
+    /// From Monday.
+    #[serde(rename = "weekday_factors", skip_serializing_if = "Option::is_none")]
+    pub weekday_factors: Option<Vec<i32>>,
 }
 
 /// A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
@@ -15110,7 +15321,7 @@ pub struct StaffMember {
     /// The name that the hotel keeps
     #[serde(rename = "name")]
     pub name: String,
-    /// The role of a member of staff at a property.
+    /// The role of a member of staff at a hotel.
     #[serde(rename = "role")]
     pub role: models::StaffRole,
     /// Whether two-step verification is on
@@ -15124,7 +15335,7 @@ pub struct StaffMember {
 /// The new role of a member of staff.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StaffMemberUpdate {
-    /// The role of a member of staff at a property.
+    /// The role of a member of staff at a hotel.
     #[serde(rename = "role")]
     pub role: models::StaffRole,
 }
@@ -15149,7 +15360,7 @@ pub struct StaffNameCreate {
 }
 
 crate::values::open_enum! {
-    /// The role of a member of staff at a property.
+    /// The role of a member of staff at a hotel.
     StaffRole {
         Manager = "manager",
         Receptionist = "receptionist",
@@ -15984,9 +16195,25 @@ pub struct UnpaidDeposit {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UpdateExtraParams {
+    /// If true, nothing changes: the response shows the extra as it would be
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UpdateHotelParams {
     /// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get
     /// other taxes
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UpdateRatePlanParams {
+    /// If true, nothing changes: the response shows the rate plan as it would be
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
 }

@@ -1870,10 +1870,10 @@ impl CompaniesApi<'_> {
 
     /// Record a refund to a company.
     ///
-    /// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs
-    /// `refunds:write`, and people need a recent sign-in.
+    /// The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a
+    /// recent sign-in.
     ///
-    /// Scope: `billing:write` or `hotel:manage`.
+    /// Scope: `billing:write` with `refunds:write` or `hotel:manage`.
     pub fn create_refund(
         &self,
         hotel_id: &str,
@@ -2549,7 +2549,13 @@ impl ExtrasApi<'_> {
     /// It keeps its id under another name. Reservations keep the price that they have booked.
     ///
     /// Scope: `hotel:write` or `hotel:manage`.
-    pub fn update(&self, hotel_id: &str, extra_id: &str, body: &ExtraUpdate) -> Request<models::Extra> {
+    pub fn update(
+        &self,
+        hotel_id: &str,
+        extra_id: &str,
+        body: &ExtraUpdate,
+        params: &models::UpdateExtraParams,
+    ) -> Request<models::Extra> {
         Request::new(
             self.0,
             Method::PATCH,
@@ -2557,6 +2563,7 @@ impl ExtrasApi<'_> {
             &[&hotel_id, &extra_id],
             json,
         )
+        .query(params)
         .body(body)
     }
 }
@@ -2624,11 +2631,10 @@ impl FoliosApi<'_> {
     /// Agree a price.
     ///
     /// Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the
-    /// response shows the difference. With `dry_run` nothing else happens; without it, the token also needs
-    /// `refunds:write`. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422 if it is
-    /// the present price.
+    /// response shows the difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid,
+    /// and a higher one is due at the hotel. 422 if it is the present price.
     ///
-    /// Scope: `desk:write` or `hotel:manage`.
+    /// Scope: `desk:write` with `refunds:write` or `hotel:manage`.
     pub fn agree_price(
         &self,
         reservation_id: &str,
@@ -4829,6 +4835,7 @@ impl RatePlansApi<'_> {
         room_type_id: &str,
         rate_plan_id: &str,
         body: &HotelRatePlanUpdate,
+        params: &models::UpdateRatePlanParams,
     ) -> Request<models::HotelRatePlan> {
         Request::new(
             self.0,
@@ -4837,6 +4844,7 @@ impl RatePlansApi<'_> {
             &[&hotel_id, &room_type_id, &rate_plan_id],
             json,
         )
+        .query(params)
         .body(body)
     }
 }

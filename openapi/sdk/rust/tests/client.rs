@@ -5,8 +5,8 @@ mod server;
 use std::time::{Duration, Instant};
 
 use auberge_client::models::{
-    DrainNodeParams, Guest, GuestUpdate, ListTemplatesParams, Offer, ProblemCode, ReservationCreate,
-    ReservationStatus, ReservationUpdate, SearchHotelsParams,
+    DrainNodeParams, Guest, GuestUpdate, HotelRatePlanUpdate, ListTemplatesParams, Offer, ProblemCode,
+    ReservationCreate, ReservationStatus, ReservationUpdate, SearchHotelsParams,
 };
 use auberge_client::{Client, Error};
 use server::{Server, Step, reservation};
@@ -231,6 +231,10 @@ async fn updates_tell_absent_from_null() {
     let changes = ReservationUpdate { guest: Some(guest), requests: Some(None), ..Default::default() };
     server.client().reservations().update("rsv_1", &changes).await.expect("a reservation");
     assert_eq!(server.state().seen[0].body, r#"{"guest":{"phone":"+49 30 1"},"requests":null}"#);
+
+    let prices =
+        HotelRatePlanUpdate { adult_amounts: Some([("1".into(), None)].into()), ..Default::default() };
+    assert_eq!(serde_json::to_string(&prices).expect("JSON"), r#"{"adult_amounts":{"1":null}}"#);
 }
 
 #[tokio::test]

@@ -1598,10 +1598,9 @@ class AsyncCompanies(_Resource):
     ) -> models.CompanyEntry:
         """Record a refund to a company.
 
-        The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
-        people need a recent sign-in.
+        The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
 
-        Scope: `billing:write` or `hotel:manage`.
+        Scope: `billing:write` with `refunds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -2054,16 +2053,30 @@ class AsyncExtras(_Resource):
         return response.model(models.Extra)
 
     async def update(
-        self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, if_match: str | None = None
+        self,
+        hotel_id: str,
+        extra_id: str,
+        body: models.ExtraUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
     ) -> models.Extra:
         """Change an extra.
 
         It keeps its id under another name. Reservations keep the price that they have booked.
 
         Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the extra as it would be
         """
         response = await self._transport.send(
-            Call("PATCH", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), body=body, if_match=if_match)
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/extras/{}", hotel_id, extra_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
         )
         return response.model(models.Extra)
 
@@ -2184,10 +2197,10 @@ class AsyncFolios(_Resource):
         """Agree a price.
 
         Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
-        difference. With `dry_run` nothing else happens; without it, the token also needs `refunds:write`. A lower price is refunded if it
-        was paid, and a higher one is due at the hotel. 422 if it is the present price.
+        difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422
+        if it is the present price.
 
-        Scope: `desk:write` or `hotel:manage`.
+        Scope: `desk:write` with `refunds:write` or `hotel:manage`.
 
         - `dry_run`: If true, nothing changes: the response shows the difference
         """
@@ -4332,6 +4345,7 @@ class AsyncRatePlans(_Resource):
         rate_plan_id: str,
         body: models.HotelRatePlanUpdate,
         *,
+        dry_run: bool | None = None,
         if_match: str | None = None,
     ) -> models.HotelRatePlan:
         """Change a rate plan.
@@ -4339,12 +4353,15 @@ class AsyncRatePlans(_Resource):
         It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
 
         Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the rate plan as it would be
         """
         response = await self._transport.send(
             Call(
                 "PATCH",
                 path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
                 body=body,
+                query={"dry_run": dry_run},
                 if_match=if_match,
             )
         )
@@ -5519,16 +5536,21 @@ class AsyncRooms(_Resource):
 class AsyncSales(_Resource):
     """Operations on sales."""
 
-    def list(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.SalePage, models.Sale]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.SalePage, models.Sale]:
         """List the sales without a booking.
 
         The latest first, including those that were reversed.
 
         Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
 
+        - `updated_since`: Only if made or reversed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/sales", hotel_id), query={"limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.SalePage)
 
     async def create(

@@ -1578,10 +1578,9 @@ class Companies(_Resource):
     ) -> models.CompanyEntry:
         """Record a refund to a company.
 
-        The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
-        people need a recent sign-in.
+        The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
 
-        Scope: `billing:write` or `hotel:manage`.
+        Scope: `billing:write` with `refunds:write` or `hotel:manage`.
         """
         response = self._transport.send(
             Call(
@@ -2028,16 +2027,30 @@ class Extras(_Resource):
         return response.model(models.Extra)
 
     def update(
-        self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, if_match: str | None = None
+        self,
+        hotel_id: str,
+        extra_id: str,
+        body: models.ExtraUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
     ) -> models.Extra:
         """Change an extra.
 
         It keeps its id under another name. Reservations keep the price that they have booked.
 
         Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the extra as it would be
         """
         response = self._transport.send(
-            Call("PATCH", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), body=body, if_match=if_match)
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/extras/{}", hotel_id, extra_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
         )
         return response.model(models.Extra)
 
@@ -2158,10 +2171,10 @@ class Folios(_Resource):
         """Agree a price.
 
         Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
-        difference. With `dry_run` nothing else happens; without it, the token also needs `refunds:write`. A lower price is refunded if it
-        was paid, and a higher one is due at the hotel. 422 if it is the present price.
+        difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422
+        if it is the present price.
 
-        Scope: `desk:write` or `hotel:manage`.
+        Scope: `desk:write` with `refunds:write` or `hotel:manage`.
 
         - `dry_run`: If true, nothing changes: the response shows the difference
         """
@@ -4296,6 +4309,7 @@ class RatePlans(_Resource):
         rate_plan_id: str,
         body: models.HotelRatePlanUpdate,
         *,
+        dry_run: bool | None = None,
         if_match: str | None = None,
     ) -> models.HotelRatePlan:
         """Change a rate plan.
@@ -4303,12 +4317,15 @@ class RatePlans(_Resource):
         It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
 
         Scope: `hotel:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the rate plan as it would be
         """
         response = self._transport.send(
             Call(
                 "PATCH",
                 path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
                 body=body,
+                query={"dry_run": dry_run},
                 if_match=if_match,
             )
         )
@@ -5467,16 +5484,21 @@ class Rooms(_Resource):
 class Sales(_Resource):
     """Operations on sales."""
 
-    def list(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.SalePage, models.Sale]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.SalePage, models.Sale]:
         """List the sales without a booking.
 
         The latest first, including those that were reversed.
 
         Scope: `payments:read` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
 
+        - `updated_since`: Only if made or reversed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/sales", hotel_id), query={"limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return Pages(self._transport, call, models.SalePage)
 
     def create(self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None) -> models.Sale:

@@ -58,7 +58,7 @@ class AriNight(Model):
     A night of a rate plan.
     """
 
-    amounts: dict[str, int] = Field(..., max_length=20)
+    amounts: dict[str, int]
     """
     The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other numbers.
     """
@@ -590,6 +590,32 @@ class CancellationRuleStep(Model):
     hours_before: int
     """
     The fee begins this many hours before check-in.
+    """
+
+
+class CancellationRuleUpdateOrNull(Model):
+    """
+    Changes. Absent members are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    fee_nights: int | None = None
+    """
+    The fee as the price of so many first nights.
+    """
+    fee_percent: int | None = None
+    """
+    The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+    """
+    free_until_hours: int | None = None
+    """
+    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+    """
+    steps: list[CancellationRuleStep] | None = None
+    """
+    Higher fees that begin later, the earliest first. The highest fee that has begun applies.
     """
 
 
@@ -1560,12 +1586,14 @@ class Derivation(Model):
     """
 
 
-class DerivationOrNull(Model):
+class DerivationUpdateOrNull(Model):
     """
-    The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
-    `amount_per_person`.
+    Changes. Absent members are unchanged.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     amount: int | None = None
     """
     Signed minor units for each room and night.
@@ -1578,7 +1606,7 @@ class DerivationOrNull(Model):
     """
     `-10` for 10 % less.
     """
-    rate_plan_name: str
+    rate_plan_name: str | None = None
     """
     The name of a rate plan of the same room type, or its reference. It may be off sale.
     """
@@ -2193,7 +2221,7 @@ class EventSale(Model):
 
     amount: int
     """
-    What was paid, in minor units.
+    The amount paid, in minor units.
     """
     currency: str
     """
@@ -3197,9 +3225,9 @@ class HotelClientCreate(Model):
     """
     The name that the hotel's logs show for its actions.
     """
-    scopes: list[str]
+    scope: str
     """
-    Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+    Its scopes, separated by spaces: `hotel:manage`, any that this includes, or `staff:read`.
     """
 
 
@@ -3478,16 +3506,19 @@ class InvoiceAddress(Model):
     """
 
 
-class InvoiceAddressOrNull(Model):
+class InvoiceAddressUpdateOrNull(Model):
     """
-    Who receives the invoice. Receipts show it too.
+    Changes. Absent members are unchanged.
     """
 
-    address: str
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    address: str | None = None
     """
     Street, city and country, on one line or several.
     """
-    name: str
+    name: str | None = None
     """
     The company or person.
     """
@@ -3674,11 +3705,14 @@ class Invoicing(Model):
     """
 
 
-class InvoicingOrNull(Model):
+class InvoicingUpdateOrNull(Model):
     """
-    The seller's details and terms on invoices. The address and the VAT id are the hotel's.
+    Changes. Absent members are unchanged.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     bic: str | None = None
     """
     The bank of that account.
@@ -4509,19 +4543,22 @@ class PaymentRule(Model):
     """
 
 
-class PaymentRuleOrNull(Model):
+class PaymentRuleUpdateOrNull(Model):
     """
-    The payment terms of a rate plan.
+    Changes. Absent members are unchanged.
 
     - `due`: The payment that is due when booking.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     charge_days_before: int | None = None
     """
     The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
     of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
     """
-    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
+    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str | None = None
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
@@ -4713,7 +4750,7 @@ class PriceAgreement(Model):
     """
     A price that staff has agreed with the guest.
 
-    - `per`: What `amount` is for.
+    - `per`: The unit of `amount`.
     """
 
     model_config = ConfigDict(
@@ -4729,7 +4766,7 @@ class PriceAgreement(Model):
     """
     per: Literal["night", "stay"] | str
     """
-    What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+    The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
     """
     stay_id: str | None = None
     """
@@ -5267,57 +5304,59 @@ class RegisterSettings(Model):
     """
 
 
-class RegisterSettingsOrNull(Model):
+class RegisterSettingsUpdateOrNull(Model):
     """
-    The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
-    required, and one that is not asked for is not stored.
+    Changes. Absent members are unchanged.
     """
 
-    asks_address: bool = True
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    asks_address: bool | None = None
     """
     Whether it asks for the home address.
     """
-    asks_birth_date: bool = True
+    asks_birth_date: bool | None = None
     """
     Whether it asks for the date of birth.
     """
-    asks_birth_place: bool = False
+    asks_birth_place: bool | None = None
     """
     Whether it asks for the place of birth.
     """
-    asks_document: bool = False
+    asks_document: bool | None = None
     """
     Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a room.
     """
-    asks_issue_place: bool = False
+    asks_issue_place: bool | None = None
     """
     Whether it asks where a document was issued.
     """
-    asks_nationality: bool = True
+    asks_nationality: bool | None = None
     """
     Whether it asks for the nationality.
     """
-    asks_second_family_name: bool = False
+    asks_second_family_name: bool | None = None
     """
     Whether it asks for a second family name, as in Spain. It is never required, because many people have none.
     """
-    asks_sex: bool = False
+    asks_sex: bool | None = None
     """
     Whether it asks for the sex.
     """
-    asks_support_number: bool = False
+    asks_support_number: bool | None = None
     """
     Whether it asks for a document's support number. It is required only for Spanish identity cards and residence permits.
     """
-    first_document_only: bool = False
+    first_document_only: bool | None = None
     """
     Whether only the first person in a room needs a document, as the head of a party in Italy.
     """
-    outlives_erasure: bool = False
+    outlives_erasure: bool | None = None
     """
     Whether entries stay for these months even if the guest's data is erased on request.
     """
-    retention_months: int = 12
+    retention_months: int | None = None
     """
     Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
     """
@@ -6200,7 +6239,7 @@ class RoomFault(Model):
     """
     description: str
     """
-    What is wrong. It identifies the fault in its room.
+    The description. It identifies the fault in its room.
     """
     room_id: str
     """
@@ -6237,7 +6276,7 @@ class RoomFaultReport(Model):
     )
     description: str
     """
-    What is wrong. It identifies the fault in its room.
+    The description. It identifies the fault in its room.
     """
 
 
@@ -6557,17 +6596,19 @@ class SeasonFactors(Model):
     """
 
 
-class SeasonFactorsOrNull(Model):
+class SeasonFactorsUpdateOrNull(Model):
     """
-    Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
-    amount, rounded half up to a minor unit. Prices in the calendar override it.
+    Changes. Absent members are unchanged.
     """
 
-    month_factors: list[int]
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    month_factors: list[int] | None = None
     """
     From January.
     """
-    weekday_factors: list[int]
+    weekday_factors: list[int] | None = None
     """
     From Monday.
     """
@@ -7686,7 +7727,7 @@ class UserRolesUpdate(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str | None = None
     """
-    The role of a member of staff at a property.
+    The role of a member of staff at a hotel.
     """
 
 
@@ -7884,19 +7925,22 @@ class Accounting(Model):
     """
 
 
-class AccountingOrNull(Model):
+class AccountingUpdateOrNull(Model):
     """
-    The settings of the files for the accountant. They change no entry.
+    Changes. Absent members are unchanged.
 
     - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
     in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
     """
 
-    account_digits: int = 4
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    account_digits: int | None = None
     """
     The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
     """
-    account_numbers: list[AccountNumber] = Field([], validate_default=True)
+    account_numbers: list[AccountNumber] | None = None
     """
     The hotel's own numbers.
     """
@@ -7904,15 +7948,15 @@ class AccountingOrNull(Model):
     """
     A standard chart of accounts of DATEV.
     """
-    client_number: int = 1
+    client_number: int | None = None
     """
     The number of the hotel at the tax adviser (Mandantennummer).
     """
-    consultant_number: int = 1001
+    consultant_number: int | None = None
     """
     The number of the tax adviser at DATEV (Beraternummer).
     """
-    fiscal_year_month: int = 1
+    fiscal_year_month: int | None = None
     """
     The month with which the fiscal year begins; 1 is January.
     """
@@ -8513,29 +8557,6 @@ class CancellationRule(Model):
     """
 
 
-class CancellationRuleOrNull(Model):
-    """
-    The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
-    """
-
-    fee_nights: int | None = None
-    """
-    The fee as the price of so many first nights.
-    """
-    fee_percent: int | None = None
-    """
-    The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
-    """
-    free_until_hours: int | None = None
-    """
-    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
-    """
-    steps: list[CancellationRuleStep] | None = None
-    """
-    Higher fees that begin later, the earliest first. The highest fee that has begun applies.
-    """
-
-
 class CancellationStep(Model):
     """
     A later cancellation fee.
@@ -8870,6 +8891,24 @@ class ChannelMapping(Model):
     """
 
 
+class ChannelMappingUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    external_id: str | None = None
+    """
+    One of the connection's `listings`.
+    """
+    room_mappings: list[ChannelRoomMapping] | None = None
+    """
+    Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
+    """
+
+
 class ChannelMessageRate(Model):
     """
     A rate of exchange.
@@ -8887,7 +8926,7 @@ class ChannelMessageRate(Model):
 
 class ChannelPreviewBookings(Model):
     """
-    What the channel manager's current and future bookings will become.
+    The outcome of importing the channel manager's current and future bookings.
     """
 
     doubtful_count: int
@@ -10485,19 +10524,21 @@ class ExtraTax(Model):
     """
 
 
-class ExtraTaxOrNull(Model):
+class ExtraTaxUpdateOrNull(Model):
     """
-    The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
-    have it. Responses have all members.
+    Changes. Absent members are unchanged.
 
     - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
     """
 
+    model_config = ConfigDict(
+        extra="forbid",
+    )
     id: str | None = None
     """
     The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
     """
-    included: bool = False
+    included: bool | None = None
     """
     Whether the price includes it.
     """
@@ -10548,7 +10589,7 @@ class ExtraUpdate(Model):
     """
     The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     """
-    tax: ExtraTaxOrNull | None = None
+    tax: ExtraTaxUpdateOrNull | None = None
 
 
 class Finding(Model):
@@ -11228,7 +11269,7 @@ class Invitation(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
-    The role of a member of staff at a property.
+    The role of a member of staff at a hotel.
     """
 
 
@@ -11248,7 +11289,7 @@ class InvitationCreate(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
-    The role of a member of staff at a property.
+    The role of a member of staff at a hotel.
     """
 
 
@@ -11646,7 +11687,7 @@ class OfferPayment(Model):
     """
     When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 
-    - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
+    - `due`: The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
     - `due_now`: The amount that confirms the booking.
     """
 
@@ -12765,7 +12806,7 @@ class ReservationUpdate(Model):
     When the guest plans to arrive, in the hotel's time; null removes it.
     """
     guest: GuestUpdate | None = None
-    invoice_address: InvoiceAddressOrNull | None = None
+    invoice_address: InvoiceAddressUpdateOrNull | None = None
     requests: str | None = None
     """
     Special requests; null removes them.
@@ -13306,7 +13347,7 @@ class StaffMember(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
-    The role of a member of staff at a property.
+    The role of a member of staff at a hotel.
     """
     two_step: bool
     """
@@ -13328,7 +13369,7 @@ class StaffMemberUpdate(Model):
     )
     role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
-    The role of a member of staff at a property.
+    The role of a member of staff at a hotel.
     """
 
 
@@ -14081,14 +14122,14 @@ class ChannelConnectionUpdate(Model):
     """
     Changes. Absent members are unchanged.
 
-    - `mapping`: Replaces the whole mapping. Its listing changes only while the connection is off.
+    - `mapping`: The listing and its rooms. The listing changes only while the connection is off.
     """
 
     active: bool | None = None
     """
     Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
     """
-    mapping: ChannelMapping | None = None
+    mapping: ChannelMappingUpdate | None = None
 
 
 class ChannelPreview(Model):
@@ -15320,14 +15361,14 @@ class HotelRatePlan(Model):
     """
     Whether it is sold.
     """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    adult_amounts: dict[str, int] | None = None
     """
     The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
     but never less than fewer adults.
     """
     allow_zero_price: bool | None = None
     """
-    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     """
     amount: int
     """
@@ -15413,14 +15454,14 @@ class HotelRatePlanCreate(Model):
     """
     Whether it is sold.
     """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    adult_amounts: dict[str, int] | None = None
     """
     The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
     but never less than fewer adults. An import that lacks it keeps the stored value.
     """
     allow_zero_price: bool | None = None
     """
-    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     """
     amount: int | None = None
     """
@@ -15521,20 +15562,20 @@ class HotelRatePlanUpdate(Model):
     """
     Whether it is sold.
     """
-    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    adult_amounts: dict[str, int | None] | None = None
     """
     The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
     but never less than fewer adults.
     """
     allow_zero_price: bool | None = None
     """
-    Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+    Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
     """
     amount: int | None = None
     """
     The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
     """
-    cancellation: CancellationRuleOrNull | None = None
+    cancellation: CancellationRuleUpdateOrNull | None = None
     cancellation_policy: str | None = None
     """
     The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
@@ -15543,7 +15584,7 @@ class HotelRatePlanUpdate(Model):
     """
     The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
     """
-    derived_from: DerivationOrNull | None = None
+    derived_from: DerivationUpdateOrNull | None = None
     excludes_promotions: bool | None = None
     """
     Whether promotion codes do not lower its prices. Absent: they do.
@@ -15572,7 +15613,7 @@ class HotelRatePlanUpdate(Model):
     """
     Whether only the companies and blocks that name it can book it. Absent: it is public.
     """
-    payment: PaymentRuleOrNull | None = None
+    payment: PaymentRuleUpdateOrNull | None = None
     payment_terms_name: str | None = None
     """
     The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
@@ -15797,7 +15838,7 @@ class HotelRoomTypeUpdate(Model):
     """
     The number of rooms on nights without a calendar entry.
     """
-    season: SeasonFactorsOrNull | None = None
+    season: SeasonFactorsUpdateOrNull | None = None
     size_m2: int | None = None
     """
     The floor area in square metres. In a request, 0 removes it.
@@ -15822,7 +15863,7 @@ class HotelUpdate(Model):
     """
     Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
     """
-    accounting: AccountingOrNull | None = None
+    accounting: AccountingUpdateOrNull | None = None
     acknowledged_uncertified: list[Literal["cash", "invoices"] | str] | None = None
     """
     The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
@@ -15907,8 +15948,8 @@ class HotelUpdate(Model):
     """
     The services that guests can add to a stay, and the compulsory charges.
     """
-    guest_register: RegisterSettingsOrNull | None = None
-    invoicing: InvoicingOrNull | None = None
+    guest_register: RegisterSettingsUpdateOrNull | None = None
+    invoicing: InvoicingUpdateOrNull | None = None
     language: str | None = None
     """
     The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
@@ -17263,6 +17304,10 @@ class Sale(Model):
     Whether the server's bank was one for tests.
     """
     total: Money
+    updated_at: datetime
+    """
+    When it was made, or reversed.
+    """
 
 
 class SalePage(Model):

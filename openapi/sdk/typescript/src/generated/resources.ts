@@ -1269,10 +1269,9 @@ export class CompaniesResource extends Resource {
   /**
    * Record a refund to a company.
    *
-   * The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs `refunds:write`, and
-   * people need a recent sign-in.
+   * The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
    *
-   * Scope: `billing:write` or `hotel:manage`.
+   * Scope: `billing:write` with `refunds:write` or `hotel:manage`.
    */
   createRefund(hotelId: string, companyId: string, body: types.CompanyRefundCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
     return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/companies/${companyId}/refunds`, body, takesKey: true }, options);
@@ -1614,8 +1613,8 @@ export class ExtrasResource extends Resource {
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  update(hotelId: string, extraId: string, body: types.ExtraUpdate, options?: CallOptions & MatchOption): Promise<types.Extra> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/extras/${extraId}`, body }, options);
+  update(hotelId: string, extraId: string, body: types.ExtraUpdate, query?: types.UpdateExtraQuery, options?: CallOptions & MatchOption): Promise<types.Extra> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/extras/${extraId}`, body, query }, options);
   }
 }
 
@@ -1686,10 +1685,10 @@ export class FoliosResource extends Resource {
    * Agree a price.
    *
    * Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
-   * difference. With `dry_run` nothing else happens; without it, the token also needs `refunds:write`. A lower price is refunded if it
-   * was paid, and a higher one is due at the hotel. 422 if it is the present price.
+   * difference. With `dry_run` nothing else happens. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422
+   * if it is the present price.
    *
-   * Scope: `desk:write` or `hotel:manage`.
+   * Scope: `desk:write` with `refunds:write` or `hotel:manage`.
    */
   agreePrice(reservationId: string, body: types.PriceAgreement, query?: types.AgreePriceQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/agree-price`, body, query, takesKey: true }, options);
@@ -3103,8 +3102,8 @@ export class RatePlansResource extends Resource {
    *
    * Scope: `hotel:write` or `hotel:manage`.
    */
-  update(hotelId: string, roomTypeId: string, ratePlanId: string, body: types.HotelRatePlanUpdate, options?: CallOptions & MatchOption): Promise<types.HotelRatePlan> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}`, body }, options);
+  update(hotelId: string, roomTypeId: string, ratePlanId: string, body: types.HotelRatePlanUpdate, query?: types.UpdateRatePlanQuery, options?: CallOptions & MatchOption): Promise<types.HotelRatePlan> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/hotels/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}`, body, query }, options);
   }
 }
 

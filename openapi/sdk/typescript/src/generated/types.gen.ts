@@ -57,12 +57,12 @@ export type Accounting = {
 };
 
 /**
- * The settings of the files for the accountant. They change no entry.
+ * Changes. Absent members are unchanged.
  *
  * - `chart`: The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in DATEV batches and
  * in the CSV files of German hotels, which then use SKR 03. With a chart, a hotel outside Germany is offered DATEV too.
  */
-export type AccountingOrNull = {
+export type AccountingUpdateOrNull = {
     /**
      * The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
      */
@@ -71,7 +71,7 @@ export type AccountingOrNull = {
      * The hotel's own numbers.
      */
     account_numbers?: Array<AccountNumber>;
-    chart?: ChartOfAccounts;
+    chart?: ChartOfAccountsOrNull;
     /**
      * The number of the hotel at the tax adviser (Mandantennummer).
      */
@@ -169,7 +169,7 @@ export type AdjustmentPage = {
 };
 
 /**
- * What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+ * The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
  */
 export type AgreedPriceUnit = 'night' | 'stay';
 
@@ -1323,28 +1323,6 @@ export type CancellationRule = {
 };
 
 /**
- * The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
- */
-export type CancellationRuleOrNull = {
-    /**
-     * The fee as the price of so many first nights.
-     */
-    fee_nights?: number;
-    /**
-     * The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
-     */
-    fee_percent?: number;
-    /**
-     * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
-     */
-    free_until_hours?: number;
-    /**
-     * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
-     */
-    steps?: Array<CancellationRuleStep>;
-} | null;
-
-/**
  * A later cancellation fee of a rate plan.
  */
 export type CancellationRuleStep = {
@@ -1361,6 +1339,28 @@ export type CancellationRuleStep = {
      */
     hours_before: number;
 };
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+export type CancellationRuleUpdateOrNull = {
+    /**
+     * The fee as the price of so many first nights.
+     */
+    fee_nights?: number | null;
+    /**
+     * The fee in percent of the price. Required without `fee_nights`, and 0 or absent with it.
+     */
+    fee_percent?: number | null;
+    /**
+     * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+     */
+    free_until_hours?: number | null;
+    /**
+     * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+     */
+    steps?: Array<CancellationRuleStep>;
+} | null;
 
 /**
  * A later cancellation fee.
@@ -1673,14 +1673,14 @@ export type ChannelConnectionStatus = 'connecting' | 'needs_code' | 'off' | 'on'
 /**
  * Changes. Absent members are unchanged.
  *
- * - `mapping`: Replaces the whole mapping. Its listing changes only while the connection is off.
+ * - `mapping`: The listing and its rooms. The listing changes only while the connection is off.
  */
 export type ChannelConnectionUpdate = {
     /**
      * Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
      */
     active?: boolean;
-    mapping?: ChannelMapping;
+    mapping?: ChannelMappingUpdate;
 };
 
 /**
@@ -2074,6 +2074,20 @@ export type ChannelMapping = {
 };
 
 /**
+ * Changes. Absent members are unchanged.
+ */
+export type ChannelMappingUpdate = {
+    /**
+     * One of the connection's `listings`.
+     */
+    external_id?: string;
+    /**
+     * Each room at most once. Rooms with the same room type share its free rooms, and the first ones are offered first.
+     */
+    room_mappings?: Array<ChannelRoomMapping>;
+};
+
+/**
  * The latest message about a portal's booking.
  *
  * - `booking_amounts`: Its amounts as they were read.
@@ -2218,7 +2232,7 @@ export type ChannelPreview = {
 };
 
 /**
- * What the channel manager's current and future bookings will become.
+ * The outcome of importing the channel manager's current and future bookings.
  */
 export type ChannelPreviewBookings = {
     /**
@@ -2526,6 +2540,11 @@ export type ChannelTouristTax = 'as_configured' | 'in_total' | 'at_hotel' | 'rem
  * A standard chart of accounts of DATEV.
  */
 export type ChartOfAccounts = 'skr03' | 'skr04' | (string & {});
+
+/**
+ * A standard chart of accounts of DATEV.
+ */
+export type ChartOfAccountsOrNull = 'skr03' | 'skr04' | (string & {});
 
 /**
  * The cheapest offer of a hotel.
@@ -4265,26 +4284,25 @@ export type Derivation = {
 };
 
 /**
- * The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
- * `amount_per_person`.
+ * Changes. Absent members are unchanged.
  */
-export type DerivationOrNull = {
+export type DerivationUpdateOrNull = {
     /**
      * Signed minor units for each room and night.
      */
-    amount?: number;
+    amount?: number | null;
     /**
      * Signed minor units for each night and each guest aged 2 and over.
      */
-    amount_per_person?: number;
+    amount_per_person?: number | null;
     /**
      * `-10` for 10 % less.
      */
-    percent?: number;
+    percent?: number | null;
     /**
      * The name of a rate plan of the same room type, or its reference. It may be off sale.
      */
-    rate_plan_name: string;
+    rate_plan_name?: string;
 } | null;
 
 /**
@@ -5539,7 +5557,7 @@ export type EventRoom = {
  */
 export type EventSale = {
     /**
-     * What was paid, in minor units.
+     * The amount paid, in minor units.
      */
     amount: number;
     /**
@@ -6235,29 +6253,28 @@ export type ExtraTax = {
 };
 
 /**
- * The tax on an extra. Choose one of the hotel's `taxes` by its `id` alone, or spell one out: it is then added to them, unless they
- * have it. Responses have all members.
+ * Changes. Absent members are unchanged.
  *
  * - `kind`: Its kind, which cannot be `tourist`. Absent: `vat`.
  */
-export type ExtraTaxOrNull = {
+export type ExtraTaxUpdateOrNull = {
     /**
      * The id of one of the hotel's `taxes`. It is ignored if the other members describe another tax.
      */
-    id?: string;
+    id?: string | null;
     /**
      * Whether the price includes it.
      */
     included?: boolean;
-    kind?: TaxKind;
+    kind?: TaxKindOrNull;
     /**
      * The name that guests see. Required, unless there is only an `id`.
      */
-    name?: string;
+    name?: string | null;
     /**
      * Percent, with at most four decimals. Required, unless there is only an `id`.
      */
-    percent?: number;
+    percent?: number | null;
 } | null;
 
 /**
@@ -6294,7 +6311,7 @@ export type ExtraUpdate = {
      * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
      */
     room_type_names?: Array<string>;
-    tax?: ExtraTaxOrNull;
+    tax?: ExtraTaxUpdateOrNull;
 };
 
 /**
@@ -7735,9 +7752,9 @@ export type HotelClientCreate = {
      */
     name: string;
     /**
-     * Its scopes: `hotel:manage`, any that this includes, or `staff:read`.
+     * Its scopes, separated by spaces: `hotel:manage`, any that this includes, or `staff:read`.
      */
-    scopes: Array<string>;
+    scope: string;
 };
 
 /**
@@ -8377,7 +8394,7 @@ export type HotelRatePlan = {
         [key: string]: number;
     };
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     allow_zero_price?: boolean;
     /**
@@ -8468,7 +8485,7 @@ export type HotelRatePlanCreate = {
         [key: string]: number;
     };
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     allow_zero_price?: boolean;
     /**
@@ -8570,17 +8587,17 @@ export type HotelRatePlanUpdate = {
      * but never less than fewer adults.
      */
     adult_amounts?: {
-        [key: string]: number;
+        [key: string]: number | null;
     };
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     allow_zero_price?: boolean;
     /**
      * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
      */
     amount?: number | null;
-    cancellation?: CancellationRuleOrNull;
+    cancellation?: CancellationRuleUpdateOrNull;
     /**
      * The name of one of the hotel's `cancellation_policies`. The rate plan's `cancellation` follows it.
      */
@@ -8589,7 +8606,7 @@ export type HotelRatePlanUpdate = {
      * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
      */
     child_amounts?: Array<ChildAmount>;
-    derived_from?: DerivationOrNull;
+    derived_from?: DerivationUpdateOrNull;
     /**
      * Whether promotion codes do not lower its prices. Absent: they do.
      */
@@ -8615,7 +8632,7 @@ export type HotelRatePlanUpdate = {
      * Whether only the companies and blocks that name it can book it. Absent: it is public.
      */
     negotiated?: boolean;
-    payment?: PaymentRuleOrNull;
+    payment?: PaymentRuleUpdateOrNull;
     /**
      * The name of one of the hotel's `payment_terms`. The rate plan's `payment` follows it.
      */
@@ -8833,7 +8850,7 @@ export type HotelRoomTypeUpdate = {
      * The number of rooms on nights without a calendar entry.
      */
     rooms?: number;
-    season?: SeasonFactorsOrNull;
+    season?: SeasonFactorsUpdateOrNull;
     /**
      * The floor area in square metres. In a request, 0 removes it.
      */
@@ -8991,7 +9008,7 @@ export type HotelUpdate = {
      * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise instead.
      */
     absorbs_tax_changes?: boolean;
-    accounting?: AccountingOrNull;
+    accounting?: AccountingUpdateOrNull;
     /**
      * The features that the hotel may use although its country requires a certified system, which Auberge is not. In such a country,
      * `cash_payments` and `invoicing` are off without an entry, and turning them on is refused. With one, that is recorded in the
@@ -9073,8 +9090,8 @@ export type HotelUpdate = {
      * The services that guests can add to a stay, and the compulsory charges.
      */
     extras?: Array<ExtraCreate>;
-    guest_register?: RegisterSettingsOrNull;
-    invoicing?: InvoicingOrNull;
+    guest_register?: RegisterSettingsUpdateOrNull;
+    invoicing?: InvoicingUpdateOrNull;
     /**
      * The language of its own texts and of emails to it (such as `de` or `pt-PT`). Bookings by staff have it by default.
      */
@@ -9507,21 +9524,21 @@ export type InvoiceAddress = {
 };
 
 /**
- * Who receives the invoice. Receipts show it too.
+ * Changes. Absent members are unchanged.
  */
-export type InvoiceAddressOrNull = {
+export type InvoiceAddressUpdateOrNull = {
     /**
      * Street, city and country, on one line or several.
      */
-    address: string;
+    address?: string;
     /**
      * The company or person.
      */
-    name: string;
+    name?: string;
     /**
      * The VAT identification number.
      */
-    vat_id?: string;
+    vat_id?: string | null;
 } | null;
 
 /**
@@ -9802,13 +9819,13 @@ export type Invoicing = {
 };
 
 /**
- * The seller's details and terms on invoices. The address and the VAT id are the hotel's.
+ * Changes. Absent members are unchanged.
  */
-export type InvoicingOrNull = {
+export type InvoicingUpdateOrNull = {
     /**
      * The bank of that account.
      */
-    bic?: string;
+    bic?: string | null;
     /**
      * Whether no invoices are issued, automatically or by staff. Where the law requires a certified system, it is true without
      * an entry in the hotel's `acknowledged_uncertified`.
@@ -9817,27 +9834,27 @@ export type InvoicingOrNull = {
     /**
      * The number of the first invoice, to continue the series of an earlier system; 1 by default.
      */
-    first_number?: number;
+    first_number?: number | null;
     /**
      * Legal notices, such as the entry in the trade register.
      */
-    footer?: string;
+    footer?: string | null;
     /**
      * The account for bank transfers.
      */
-    iban?: string;
+    iban?: string | null;
     /**
      * The company or person that runs the hotel; by default the hotel's name.
      */
-    legal_name?: string;
+    legal_name?: string | null;
     /**
      * The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
      */
-    payment_days?: number;
+    payment_days?: number | null;
     /**
      * The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
      */
-    prefix?: string;
+    prefix?: string | null;
 } | null;
 
 /**
@@ -10884,7 +10901,7 @@ export type OfferPart = {
 /**
  * When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
  *
- * - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
+ * - `due`: The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
  * - `due_now`: The amount that confirms the booking.
  */
 export type OfferPayment = {
@@ -11598,21 +11615,21 @@ export type PaymentRule = {
 };
 
 /**
- * The payment terms of a rate plan.
+ * Changes. Absent members are unchanged.
  *
  * - `due`: The payment that is due when booking.
  */
-export type PaymentRuleOrNull = {
+export type PaymentRuleUpdateOrNull = {
     /**
      * The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
      * of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
      */
-    charge_days_before?: number;
-    due: PaymentDue;
+    charge_days_before?: number | null;
+    due?: PaymentDue;
     /**
      * The deposit, in whole percent of the total. Only for `deposit`, which requires it. 100 means `now`.
      */
-    percent?: number;
+    percent?: number | null;
 } | null;
 
 /**
@@ -11855,7 +11872,7 @@ export type PostalAddress = {
 /**
  * A price that staff has agreed with the guest.
  *
- * - `per`: What `amount` is for.
+ * - `per`: The unit of `amount`.
  */
 export type PriceAgreement = {
     /**
@@ -12910,10 +12927,9 @@ export type RegisterSettings = {
 };
 
 /**
- * The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
- * required, and one that is not asked for is not stored.
+ * Changes. Absent members are unchanged.
  */
-export type RegisterSettingsOrNull = {
+export type RegisterSettingsUpdateOrNull = {
     /**
      * Whether it asks for the home address.
      */
@@ -14465,7 +14481,7 @@ export type ReservationUpdate = {
      */
     arrival_time?: string | null;
     guest?: GuestUpdate;
-    invoice_address?: InvoiceAddressOrNull;
+    invoice_address?: InvoiceAddressUpdateOrNull;
     /**
      * Special requests; null removes them.
      */
@@ -14812,7 +14828,7 @@ export type RoomFault = {
      */
     created_at: string;
     /**
-     * What is wrong. It identifies the fault in its room.
+     * The description. It identifies the fault in its room.
      */
     description: string;
     /**
@@ -14844,7 +14860,7 @@ export type RoomFaultPage = {
  */
 export type RoomFaultReport = {
     /**
-     * What is wrong. It identifies the fault in its room.
+     * The description. It identifies the fault in its room.
      */
     description: string;
 };
@@ -15150,6 +15166,10 @@ export type Sale = {
      */
     test: boolean;
     total: Money;
+    /**
+     * When it was made, or reversed.
+     */
+    updated_at: string;
 };
 
 /**
@@ -15390,18 +15410,17 @@ export type SeasonFactors = {
 };
 
 /**
- * Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
- * amount, rounded half up to a minor unit. Prices in the calendar override it.
+ * Changes. Absent members are unchanged.
  */
-export type SeasonFactorsOrNull = {
+export type SeasonFactorsUpdateOrNull = {
     /**
      * From January.
      */
-    month_factors: Array<number>;
+    month_factors?: Array<number>;
     /**
      * From Monday.
      */
-    weekday_factors: Array<number>;
+    weekday_factors?: Array<number>;
 } | null;
 
 /**
@@ -15805,7 +15824,7 @@ export type StaffNameCreate = {
 };
 
 /**
- * The role of a member of staff at a property.
+ * The role of a member of staff at a hotel.
  */
 export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housekeeper' | (string & {});
 
@@ -16357,6 +16376,11 @@ export type TaxChangeReservation = {
  * The kind of a tax.
  */
 export type TaxKind = 'vat' | 'sales' | 'service_charge' | 'tourist' | (string & {});
+
+/**
+ * The kind of a tax.
+ */
+export type TaxKindOrNull = 'vat' | 'sales' | 'service_charge' | 'tourist' | (string & {});
 
 /**
  * A tax or service charge that is a percentage of the price.
@@ -18008,6 +18032,16 @@ export type ListExtrasQuery = {
 };
 
 /**
+ * Query parameters of `extras.update`.
+ */
+export type UpdateExtraQuery = {
+    /**
+     * If true, nothing changes: the response shows the extra as it would be
+     */
+    dry_run?: boolean;
+};
+
+/**
  * Query parameters of `calendarFeeds.list`.
  */
 export type ListCalendarFeedsQuery = {
@@ -18695,6 +18729,16 @@ export type ListRatePlansQuery = {
 };
 
 /**
+ * Query parameters of `ratePlans.update`.
+ */
+export type UpdateRatePlanQuery = {
+    /**
+     * If true, nothing changes: the response shows the rate plan as it would be
+     */
+    dry_run?: boolean;
+};
+
+/**
  * Query parameters of `rooms.list`.
  */
 export type ListRoomsQuery = {
@@ -18730,6 +18774,10 @@ export type GetRoomCalendarQuery = {
  * Query parameters of `sales.list`.
  */
 export type ListSalesQuery = {
+    /**
+     * Only if made or reversed at or after this instant, in the order of the changes
+     */
+    updated_since?: string;
     /**
      * The maximum number of items of the page.
      */

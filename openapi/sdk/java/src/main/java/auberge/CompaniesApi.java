@@ -121,10 +121,10 @@ public final class CompaniesApi {
     /**
      * Record a refund to a company.
      *
-     * The hotel has paid a part of the company's credit back to it; 422 for more than that credit. It also needs
-     * {@code refunds:write}, and people need a recent sign-in.
+     * The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a
+     * recent sign-in.
      *
-     * Scope: {@code billing:write} or {@code hotel:manage}.
+     * Scope: {@code billing:write} with {@code refunds:write} or {@code hotel:manage}.
      */
     public CompanyEntry createRefund(String hotelId, String companyId, CompanyRefundCreate body) {
         return createRefund(hotelId, companyId, body, RequestOptions.NONE);

@@ -98,12 +98,17 @@ public final class ExtrasApi {
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public Extra update(String hotelId, String extraId, ExtraUpdate body) {
-        return update(hotelId, extraId, body, RequestOptions.NONE);
+        return update(hotelId, extraId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Extra update(String hotelId, String extraId, ExtraUpdate body, UpdateExtraParams params) {
+        return update(hotelId, extraId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Extra update(String hotelId, String extraId, ExtraUpdate body, RequestOptions options) {
-        return transport.send(new Call("PATCH", "/v1/hotels/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, body, false),
+    public Extra update(String hotelId, String extraId, ExtraUpdate body, UpdateExtraParams params, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/hotels/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), params, body, false),
                 options, Extra.class);
     }
 }

@@ -16,11 +16,10 @@ public final class FoliosApi {
      * Agree a price.
      *
      * Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. {@code change} in the
-     * response shows the difference. With {@code dry_run} nothing else happens; without it, the token also needs
-     * {@code refunds:write}. A lower price is refunded if it was paid, and a higher one is due at the hotel. 422 if it is
-     * the present price.
+     * response shows the difference. With {@code dry_run} nothing else happens. A lower price is refunded if it was paid,
+     * and a higher one is due at the hotel. 422 if it is the present price.
      *
-     * Scope: {@code desk:write} or {@code hotel:manage}.
+     * Scope: {@code desk:write} with {@code refunds:write} or {@code hotel:manage}.
      */
     public Reservation agreePrice(String reservationId, PriceAgreement body) {
         return agreePrice(reservationId, body, null, RequestOptions.NONE);

@@ -29,7 +29,8 @@ final class Json {
                     .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
                     .visibility(PropertyAccessor.ALL, JsonAutoDetect.Visibility.NONE)
                     .visibility(PropertyAccessor.CREATOR, JsonAutoDetect.Visibility.ANY)
-                    .serializationInclusion(JsonInclude.Include.NON_NULL)
+                    // In a map, `null` removes the key.
+                    .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
                     .addModule(new SimpleModule()
                                        .addSerializer(Instant.class, ToStringSerializer.instance)
                                        .addSerializer(LocalDate.class, ToStringSerializer.instance)

@@ -105,13 +105,20 @@ public final class RatePlansApi {
      * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public HotelRatePlan update(String hotelId, String roomTypeId, String ratePlanId, HotelRatePlanUpdate body) {
-        return update(hotelId, roomTypeId, ratePlanId, body, RequestOptions.NONE);
+        return update(hotelId, roomTypeId, ratePlanId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public HotelRatePlan update(
+            String hotelId, String roomTypeId, String ratePlanId, HotelRatePlanUpdate body, UpdateRatePlanParams params) {
+        return update(hotelId, roomTypeId, ratePlanId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public HotelRatePlan update(String hotelId, String roomTypeId, String ratePlanId, HotelRatePlanUpdate body, RequestOptions options) {
+    public HotelRatePlan update(String hotelId, String roomTypeId, String ratePlanId, HotelRatePlanUpdate body, UpdateRatePlanParams params,
+            RequestOptions options) {
         return transport.send(new Call("PATCH", "/v1/hotels/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
-                                      List.of(hotelId, roomTypeId, ratePlanId), null, body, false),
+                                      List.of(hotelId, roomTypeId, ratePlanId), params, body, false),
                 options, HotelRatePlan.class);
     }
 }

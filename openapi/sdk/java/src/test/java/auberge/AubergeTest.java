@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import auberge.model.DrainNodeParams;
 import auberge.model.GuestUpdate;
+import auberge.model.HotelRatePlanUpdate;
 import auberge.model.ListReservationsParams;
 import auberge.model.Offer;
 import auberge.model.ProblemCode;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -221,6 +223,9 @@ class AubergeTest {
             server.client().reservations().update(
                     "rsv_1", new ReservationUpdate().guest(new GuestUpdate().phone("+49 30 1")).requests(null));
             assertEquals("{\"guest\":{\"phone\":\"+49 30 1\"},\"requests\":null}", server.seen.get(0).body());
+            server.client().ratePlans().update(
+                    "htl_1", "rmt_1", "rpl_1", new HotelRatePlanUpdate().adultAmounts(Collections.singletonMap("1", null)));
+            assertEquals("{\"adult_amounts\":{\"1\":null}}", server.seen.get(1).body());
         }
     }
 

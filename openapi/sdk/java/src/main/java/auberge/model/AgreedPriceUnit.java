@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * What an agreed price is for: each room and each night that is not over, or all rooms and nights together.
+ * The unit of an agreed price: each room and each night that is not over, or all rooms and nights together.
  */
 public enum AgreedPriceUnit {
     NIGHT("night"),

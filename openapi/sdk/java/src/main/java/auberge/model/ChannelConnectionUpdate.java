@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ChannelConnectionUpdate {
     @JsonProperty("active") private Boolean active;
 
-    @JsonProperty("mapping") private ChannelMapping mapping;
+    @JsonProperty("mapping") private ChannelMappingUpdate mapping;
 
     /**
      * Whether the connection is on. While it is off, the channel manager keeps selling with its last values.
@@ -20,9 +20,9 @@ public final class ChannelConnectionUpdate {
     }
 
     /**
-     * Replaces the whole mapping. Its listing changes only while the connection is off.
+     * The listing and its rooms. The listing changes only while the connection is off.
      */
-    public ChannelConnectionUpdate mapping(ChannelMapping mapping) {
+    public ChannelConnectionUpdate mapping(ChannelMappingUpdate mapping) {
         this.mapping = mapping;
         return this;
     }

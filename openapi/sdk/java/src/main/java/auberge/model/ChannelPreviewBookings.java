@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * What the channel manager's current and future bookings will become.
+ * The outcome of importing the channel manager's current and future bookings.
  */
 public final class ChannelPreviewBookings {
     @JsonProperty("doubtful_count") private int doubtfulCount;

@@ -27,7 +27,7 @@ public final class EventSale {
     @JsonProperty("test") private boolean test;
 
     /**
-     * What was paid, in minor units.
+     * The amount paid, in minor units.
      */
     public long amount() {
         return amount;

@@ -21,7 +21,7 @@ public final class ExtraUpdate {
 
     @JsonProperty("room_type_names") private List<String> roomTypeNames;
 
-    @JsonProperty("tax") private Optional<ExtraTax> tax;
+    @JsonProperty("tax") private Optional<ExtraTaxUpdate> tax;
 
     /**
      * The price of one, in minor units.
@@ -75,7 +75,7 @@ public final class ExtraUpdate {
     /**
      * Its only tax: one of the hotel's {@code taxes}, whose changes it follows.
      */
-    public ExtraUpdate tax(ExtraTax tax) {
+    public ExtraUpdate tax(ExtraTaxUpdate tax) {
         this.tax = Optional.ofNullable(tax);
         return this;
     }

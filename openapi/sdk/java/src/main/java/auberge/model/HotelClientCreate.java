@@ -2,7 +2,6 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.List;
 
 /**
  * A client to create for one hotel.
@@ -10,7 +9,7 @@ import java.util.List;
 public final class HotelClientCreate {
     @JsonProperty("name") private String name;
 
-    @JsonProperty("scopes") private List<String> scopes;
+    @JsonProperty("scope") private String scope;
 
     /**
      * The name that the hotel's logs show for its actions.
@@ -26,15 +25,15 @@ public final class HotelClientCreate {
     }
 
     /**
-     * Its scopes: {@code hotel:manage}, any that this includes, or {@code staff:read}.
+     * Its scopes, separated by spaces: {@code hotel:manage}, any that this includes, or {@code staff:read}.
      */
-    public List<String> scopes() {
-        return scopes;
+    public String scope() {
+        return scope;
     }
 
-    /** Sets {@link #scopes()}. */
-    public HotelClientCreate scopes(List<String> scopes) {
-        this.scopes = scopes;
+    /** Sets {@link #scope()}. */
+    public HotelClientCreate scope(String scope) {
+        this.scope = scope;
         return this;
     }
 }

@@ -81,7 +81,7 @@ public final class HotelRatePlan {
     }
 
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     public Boolean allowZeroPrice() {
         return allowZeroPrice;

@@ -79,7 +79,7 @@ public final class HotelRatePlanCreate {
     }
 
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     public Boolean allowZeroPrice() {
         return allowZeroPrice;

@@ -18,13 +18,13 @@ public final class HotelRatePlanUpdate {
 
     @JsonProperty("amount") private Optional<Long> amount;
 
-    @JsonProperty("cancellation") private Optional<CancellationRule> cancellation;
+    @JsonProperty("cancellation") private Optional<CancellationRuleUpdate> cancellation;
 
     @JsonProperty("cancellation_policy") private Optional<String> cancellationPolicy;
 
     @JsonProperty("child_amounts") private List<ChildAmount> childAmounts;
 
-    @JsonProperty("derived_from") private Optional<Derivation> derivedFrom;
+    @JsonProperty("derived_from") private Optional<DerivationUpdate> derivedFrom;
 
     @JsonProperty("excludes_promotions") private Boolean excludesPromotions;
 
@@ -40,7 +40,7 @@ public final class HotelRatePlanUpdate {
 
     @JsonProperty("negotiated") private Boolean negotiated;
 
-    @JsonProperty("payment") private Optional<PaymentRule> payment;
+    @JsonProperty("payment") private Optional<PaymentRuleUpdate> payment;
 
     @JsonProperty("payment_terms_name") private Optional<String> paymentTermsName;
 
@@ -70,7 +70,7 @@ public final class HotelRatePlanUpdate {
     }
 
     /**
-     * Whether a price of 0 is meant. Otherwise a rate plan on sale that has one is refused.
+     * Whether a price of 0 is meant. Otherwise a rate plan on sale that gets one is refused. It is not stored.
      */
     public HotelRatePlanUpdate allowZeroPrice(boolean allowZeroPrice) {
         this.allowZeroPrice = allowZeroPrice;
@@ -89,7 +89,7 @@ public final class HotelRatePlanUpdate {
     /**
      * The cancellation terms. Required without {@code cancellation_policy}; with it, they can only repeat its terms.
      */
-    public HotelRatePlanUpdate cancellation(CancellationRule cancellation) {
+    public HotelRatePlanUpdate cancellation(CancellationRuleUpdate cancellation) {
         this.cancellation = Optional.ofNullable(cancellation);
         return this;
     }
@@ -115,7 +115,7 @@ public final class HotelRatePlanUpdate {
      * Another rate plan from which this one takes all its prices, in place of {@code amount} and its adult, child and
      * seasonal prices.
      */
-    public HotelRatePlanUpdate derivedFrom(Derivation derivedFrom) {
+    public HotelRatePlanUpdate derivedFrom(DerivationUpdate derivedFrom) {
         this.derivedFrom = Optional.ofNullable(derivedFrom);
         return this;
     }
@@ -181,7 +181,7 @@ public final class HotelRatePlanUpdate {
      * The payment terms. Without them and {@code payment_terms_name}, the total is paid at once; with those, they can only
      * repeat them.
      */
-    public HotelRatePlanUpdate payment(PaymentRule payment) {
+    public HotelRatePlanUpdate payment(PaymentRuleUpdate payment) {
         this.payment = Optional.ofNullable(payment);
         return this;
     }

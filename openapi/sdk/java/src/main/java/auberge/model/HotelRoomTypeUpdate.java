@@ -31,7 +31,7 @@ public final class HotelRoomTypeUpdate {
 
     @JsonProperty("rooms") private Integer rooms;
 
-    @JsonProperty("season") private Optional<SeasonFactors> season;
+    @JsonProperty("season") private Optional<SeasonFactorsUpdate> season;
 
     @JsonProperty("size_m2") private Optional<Integer> sizeM2;
 
@@ -129,7 +129,7 @@ public final class HotelRoomTypeUpdate {
     /**
      * Price factors by month and weekday.
      */
-    public HotelRoomTypeUpdate season(SeasonFactors season) {
+    public HotelRoomTypeUpdate season(SeasonFactorsUpdate season) {
         this.season = Optional.ofNullable(season);
         return this;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class HotelUpdate {
     @JsonProperty("absorbs_tax_changes") private Boolean absorbsTaxChanges;
 
-    @JsonProperty("accounting") private Optional<Accounting> accounting;
+    @JsonProperty("accounting") private Optional<AccountingUpdate> accounting;
 
     @JsonProperty("acknowledged_uncertified") private List<FiscalFeature> acknowledgedUncertified;
 
@@ -53,9 +53,9 @@ public final class HotelUpdate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
-    @JsonProperty("guest_register") private Optional<RegisterSettings> guestRegister;
+    @JsonProperty("guest_register") private Optional<RegisterSettingsUpdate> guestRegister;
 
-    @JsonProperty("invoicing") private Optional<Invoicing> invoicing;
+    @JsonProperty("invoicing") private Optional<InvoicingUpdate> invoicing;
 
     @JsonProperty("language") private Optional<String> language;
 
@@ -111,7 +111,7 @@ public final class HotelUpdate {
     /**
      * The numbers of the journal's accounts, and the details for DATEV.
      */
-    public HotelUpdate accounting(Accounting accounting) {
+    public HotelUpdate accounting(AccountingUpdate accounting) {
         this.accounting = Optional.ofNullable(accounting);
         return this;
     }
@@ -287,7 +287,7 @@ public final class HotelUpdate {
     /**
      * The settings of the guest register.
      */
-    public HotelUpdate guestRegister(RegisterSettings guestRegister) {
+    public HotelUpdate guestRegister(RegisterSettingsUpdate guestRegister) {
         this.guestRegister = Optional.ofNullable(guestRegister);
         return this;
     }
@@ -295,7 +295,7 @@ public final class HotelUpdate {
     /**
      * The settings for invoices. Issued invoices do not change with them.
      */
-    public HotelUpdate invoicing(Invoicing invoicing) {
+    public HotelUpdate invoicing(InvoicingUpdate invoicing) {
         this.invoicing = Optional.ofNullable(invoicing);
         return this;
     }

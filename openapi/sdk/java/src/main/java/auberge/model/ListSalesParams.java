@@ -2,14 +2,30 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 
 /**
  * Query parameters.
  */
 public final class ListSalesParams {
+    @JsonProperty("updated_since") private Instant updatedSince;
+
     @JsonProperty("limit") private Integer limit;
 
     @JsonProperty("cursor") private String cursor;
+
+    /**
+     * Only if made or reversed at or after this instant, in the order of the changes
+     */
+    public Instant updatedSince() {
+        return updatedSince;
+    }
+
+    /** Sets {@link #updatedSince()}. */
+    public ListSalesParams updatedSince(Instant updatedSince) {
+        this.updatedSince = updatedSince;
+        return this;
+    }
 
     /**
      * The maximum number of items of the page.

@@ -33,7 +33,7 @@ public final class OfferPayment {
     }
 
     /**
-     * What confirms the booking; for different rooms, the most that one of them asks for.
+     * The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
      */
     public PaymentDue due() {
         return due;

@@ -43,7 +43,7 @@ public final class PriceAgreement {
     }
 
     /**
-     * What {@code amount} is for.
+     * The unit of {@code amount}.
      */
     public AgreedPriceUnit per() {
         return per;

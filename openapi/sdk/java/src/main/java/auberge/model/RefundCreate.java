@@ -12,7 +12,7 @@ public final class RefundCreate {
 
     @JsonProperty("beyond_credit") private BeyondCredit beyondCredit;
 
-    @JsonProperty("line_numbers") private List<Long> lineNumbers;
+    @JsonProperty("line_numbers") private List<Integer> lineNumbers;
 
     @JsonProperty("payment_method") private String paymentMethod;
 
@@ -49,12 +49,12 @@ public final class RefundCreate {
      * The folio's charges that the discount lowers. It then takes back exactly their taxes, and {@code amount} is by
      * default all that is left of them. Without them, it lowers the payer's nights first.
      */
-    public List<Long> lineNumbers() {
+    public List<Integer> lineNumbers() {
         return lineNumbers;
     }
 
     /** Sets {@link #lineNumbers()}. */
-    public RefundCreate lineNumbers(List<Long> lineNumbers) {
+    public RefundCreate lineNumbers(List<Integer> lineNumbers) {
         this.lineNumbers = lineNumbers;
         return this;
     }

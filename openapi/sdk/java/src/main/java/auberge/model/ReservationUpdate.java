@@ -13,7 +13,7 @@ public final class ReservationUpdate {
 
     @JsonProperty("guest") private GuestUpdate guest;
 
-    @JsonProperty("invoice_address") private Optional<InvoiceAddress> invoiceAddress;
+    @JsonProperty("invoice_address") private Optional<InvoiceAddressUpdate> invoiceAddress;
 
     @JsonProperty("requests") private Optional<String> requests;
 
@@ -39,7 +39,7 @@ public final class ReservationUpdate {
      * Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is
      * possible after the stay too, and a simplified invoice is then replaced when the day closes.
      */
-    public ReservationUpdate invoiceAddress(InvoiceAddress invoiceAddress) {
+    public ReservationUpdate invoiceAddress(InvoiceAddressUpdate invoiceAddress) {
         this.invoiceAddress = Optional.ofNullable(invoiceAddress);
         return this;
     }

@@ -43,7 +43,7 @@ public final class RoomFault {
     }
 
     /**
-     * What is wrong. It identifies the fault in its room.
+     * The description. It identifies the fault in its room.
      */
     public String description() {
         return description;

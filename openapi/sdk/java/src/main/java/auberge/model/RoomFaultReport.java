@@ -10,7 +10,7 @@ public final class RoomFaultReport {
     @JsonProperty("description") private String description;
 
     /**
-     * What is wrong. It identifies the fault in its room.
+     * The description. It identifies the fault in its room.
      */
     public String description() {
         return description;

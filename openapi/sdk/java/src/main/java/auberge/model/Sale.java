@@ -32,6 +32,8 @@ public final class Sale {
 
     @JsonProperty("total") private Money total;
 
+    @JsonProperty("updated_at") private Instant updatedAt;
+
     /**
      * The user or client that has made it.
      */
@@ -172,6 +174,19 @@ public final class Sale {
     /** Sets {@link #total()}. */
     public Sale total(Money total) {
         this.total = total;
+        return this;
+    }
+
+    /**
+     * When it was made, or reversed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Sale updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 }

@@ -44,7 +44,7 @@ public final class StaffMember {
     }
 
     /**
-     * The role of a member of staff at a property.
+     * The role of a member of staff at a hotel.
      */
     public StaffRole role() {
         return role;

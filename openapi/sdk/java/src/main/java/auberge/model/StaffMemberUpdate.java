@@ -10,7 +10,7 @@ public final class StaffMemberUpdate {
     @JsonProperty("role") private StaffRole role;
 
     /**
-     * The role of a member of staff at a property.
+     * The role of a member of staff at a hotel.
      */
     public StaffMemberUpdate role(StaffRole role) {
         this.role = role;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The role of a member of staff at a property.
+ * The role of a member of staff at a hotel.
  */
 public enum StaffRole {
     MANAGER("manager"),
