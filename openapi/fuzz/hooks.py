@@ -3,6 +3,8 @@
 import atexit
 import contextlib
 import gc
+import re
+import urllib.parse
 import uuid
 import zlib
 from typing import Any
@@ -125,6 +127,19 @@ def has_null(value: Any) -> bool:
     return value is None
 
 
+def oauth_must_accept(name: str, request: Any) -> bool:
+    """Whether OAuth demands a success for a form that violates its schema."""
+    if name not in ("createToken", "introspectToken", "revokeToken"):
+        return False
+    # An empty parameter is an absent one (RFC 6749, 3.2).
+    form = dict(urllib.parse.parse_qsl(request.body))
+    if name == "createToken":
+        # The parameters of the other grants are ignored.
+        return form.get("grant_type") == "client_credentials" and bool(re.fullmatch("[a-z_: ]*", form.get("scope", "")))
+    # Neither an invalid token nor an invalid hint is an error (RFC 7009, 2.2; RFC 7662, 2.2).
+    return "token" in form
+
+
 @schemathesis.hook
 def filter_failure(_context: Any, failure: Any, case: Any, response: Any) -> bool:
     """Drops reports of invalid data that was accepted, where it was not, or is valid.
@@ -134,4 +149,6 @@ def filter_failure(_context: Any, failure: Any, case: Any, response: Any) -> boo
     """
     if type(failure).__name__ != "AcceptedNegativeData":
         return True
+    if oauth_must_accept(name_of(case), response.request):
+        return False
     return response.status_code < 400 and not has_null(case.body) and not case.operation.path.endswith("/import")
