@@ -243,7 +243,7 @@ func TestUpdatesTellAbsentFromNull(t *testing.T) {
 	if want := `{"guest":{"email":"a@example.org","phone":"+49 30 1"},"requests":null}`; err != nil || server.seen[0].body != want {
 		t.Error(err, server.seen[0].body)
 	}
-	_, err = client.RatePlans.Update(ctx, "htl_1", "rmt_1", "rpl_1", &HotelRatePlanUpdate{AdultAmounts: &map[string]*int64{"1": nil}})
+	_, err = client.RatePlans.Update(ctx, "htl_1", "rmt_1", "rpl_1", &HotelRatePlanUpdate{AdultAmounts: &map[string]*int64{"1": nil}}, nil)
 	if want := `{"adult_amounts":{"1":null}}`; err != nil || server.seen[1].body != want {
 		t.Error(err, server.seen[1].body)
 	}
