@@ -15,10 +15,10 @@ mod void;
 use std::sync::Arc;
 
 use api_types::{Body, scope};
+use contracts::payment_input::RefundTerms;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
-    ListReservationPayments, PaymentCursor, PaymentPage, RefundTerms, RequestRefund, RetryRefund,
-    SettleRefund,
+    ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund, RetryRefund, SettleRefund,
 };
 use domain::{PaymentId, ReservationId};
 use edge::{

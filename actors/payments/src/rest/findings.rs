@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use api_types::{Body, Money, scope};
+use contracts::payment_input::FindingResolve;
 use contracts::payments::{
-    self, FindingDetails, FindingResolve, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX,
-    PaymentCursor, ResolveFinding,
+    self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
+    ResolveFinding,
 };
 use contracts::reservations::BookingNumber;
 use domain::PaymentId;

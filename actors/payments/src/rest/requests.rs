@@ -1,7 +1,7 @@
 //! The bodies of requests.
 
 use api_types::Payer;
-use contracts::payments::RefundTerms;
+use contracts::payment_input::RefundTerms;
 use contracts::reservations::{LineNumbers, Reason, is_web_url};
 use domain::input::{Amount, MethodCode, PositiveAmount};
 use domain::{Date, InvoiceId, ReservationId};

@@ -1,7 +1,8 @@
 //! Voiding a payment, and moving its credit.
 
 use api_types::{Body, scope};
-use contracts::payments::{CheckRefund, GetPayment, PaymentVoid, VoidPayment};
+use contracts::payment_input::PaymentVoid;
+use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
 use contracts::reservations::MoveCredit;
 use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
 use poem_openapi::OpenApi;

@@ -12,6 +12,7 @@ pub mod channels;
 pub mod events;
 mod invoice_address;
 mod managed;
+pub mod payment_input;
 pub mod payments;
 pub mod pdf;
 pub mod privacy;

@@ -7,7 +7,6 @@ mod begin;
 mod dispute;
 mod finding;
 mod imported;
-mod inputs;
 mod invalid;
 mod lost_booking;
 mod payable;
@@ -39,7 +38,6 @@ pub use finding::{
     MailAffectedGuest, ReportFinding, ResolveFinding,
 };
 pub use imported::ImportPayment;
-pub use inputs::{FindingResolve, PaymentVoid, RefundTerms};
 pub use invalid::InvalidField;
 pub use lost_booking::{
     BookedAgain, BookedRooms, HoldLostRooms, ListLostBookings, LostBookings, SALES_WAIT_SECS,

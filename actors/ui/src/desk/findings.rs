@@ -1,7 +1,8 @@
 //! The differences from the bank that wait for staff.
 
+use contracts::payment_input::FindingResolve;
 use contracts::payments::{
-    BookedRooms, FindingDetails, FindingKind, FindingResolve, RequestRefund, ResolveFinding, rooms_text,
+    BookedRooms, FindingDetails, FindingKind, RequestRefund, ResolveFinding, rooms_text,
 };
 use contracts::reservations::BookingNumber;
 use contracts::scope;

@@ -1,6 +1,7 @@
 //! Money that goes back to a guest: payouts of credit, refunds, and refunds that have failed or were made at the bank.
 
-use contracts::payments::{HotelMethod, Payment, RefundTerms, RequestRefund, SettleRefund};
+use contracts::payment_input::RefundTerms;
+use contracts::payments::{HotelMethod, Payment, RequestRefund, SettleRefund};
 use contracts::reservations::{ExplainRefund, Reason, ReceivedPayment, RefundExplain};
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{PaymentId, RefundId};

@@ -1,6 +1,7 @@
 //! A payment that staff has entered by mistake is voided, or replaced by one with the right method.
 
-use contracts::payments::{HotelMethod, Payment, PaymentStatus, PaymentVoid, VoidPayment};
+use contracts::payment_input::PaymentVoid;
+use contracts::payments::{HotelMethod, Payment, PaymentStatus, VoidPayment};
 use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay};
 use domain::PaymentId;
 use input::Input;

@@ -47,7 +47,8 @@ pub(in crate::desk) async fn invoice(
     let hotel = found.hotel;
     let company = found.id;
     let locale = context.locale;
-    let mut form = Form::showing(&context, CompanyInvoiceCreate { until: desk.today, reservation_id: None });
+    let mut form: Form<CompanyInvoiceCreate> =
+        Form::showing(&context, CompanyInvoiceCreate { until: desk.today, reservation_id: None });
     // The link on a booking's page names the booking and its last day.
     if !context.is_posted() && fields.has("until") {
         form.read(&fields).ok_or(PageError::BadRequest)?;
