@@ -105,9 +105,15 @@ impl Api {
         let mut new = <ConnectionSettings as input::Input>::blank();
         // The changes are merged with the mapping as read here, so no other change may happen in between.
         if change.0["mapping"].is_object() {
-            let stored = self.shared.call(&call, GetConnection { hotel, waits: false }).await?;
-            expect = expect.or(Some(stored.version));
-            new.mapping = stored.mapping.unwrap_or(new.mapping);
+            match self.shared.client.call(&call, GetConnection { hotel, waits: false }).await {
+                Ok(stored) => {
+                    expect = expect.or(Some(stored.version));
+                    new.mapping = stored.mapping.unwrap_or(new.mapping);
+                }
+                // The update reports that, after the faults of the body.
+                Err(Failure::Refused(Refusal::NoConnection)) => {}
+                Err(failure) => return Err(edge::api_error(failure, problem)),
+            }
         }
         let new = api_types::patched(new, &change)?;
         let mapping = change.sent("mapping", new.mapping);
