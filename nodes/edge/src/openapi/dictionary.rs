@@ -83,7 +83,9 @@ fn add(schema: &mut Map<String, Value>, entry: &Map<String, Value>, sent: bool) 
             }
             _ => (true, false),
         };
-        if fits && !(is_bound && sent) && !schema.contains_key(keyword) {
+        // A response can have an empty text where the same type refuses one in requests.
+        let overrides = keyword == "minLength" && *value == 0;
+        if fits && !(is_bound && sent) && (overrides || !schema.contains_key(keyword)) {
             schema.insert(keyword.clone(), value.clone());
         }
     }
