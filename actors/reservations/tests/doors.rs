@@ -2,7 +2,7 @@
 
 use contracts::events::{Command, EventObject, EventType, Events, StayProgress, Viewer};
 use contracts::reservations::{
-    AssignRoom, CheckIn, CheckOut, ListDoorAccess, Refusal, Reservation, SwapRooms, SwappedStay,
+    AssignRoom, CheckIn, CheckOut, ListDoorAccess, ListRooms, Refusal, Reservation, SwapRooms, SwappedStay,
 };
 use contracts::scope;
 use domain::RoomId;
@@ -109,7 +109,7 @@ fn only_an_assignment_for_tonight_moves_the_guests_at_once() {
     };
     assign(&bench, &booked, Some(rooms[1]), Some(DAYS[1]));
     let morning = at("2026-12-25T07:00:00Z");
-    bench.set_now(morning);
+    bench.advance_secs(15 * 3600);
     assign(&bench, &booked, Some(rooms[0]), Some(DAYS[2]));
     assert_eq!(first_switch(), [check_out_time(DAYS[1]); 2]);
     assign(&bench, &booked, Some(rooms[1]), Some(DAYS[2]));
@@ -120,6 +120,36 @@ fn only_an_assignment_for_tonight_moves_the_guests_at_once() {
     bench.advance_secs(60);
     assign(&bench, &booked, Some(rooms[1]), None);
     assert!(events(&bench).is_empty(), "a retry changes nothing");
+}
+
+#[test]
+fn guests_who_arrive_on_the_morning_of_their_move_get_the_new_door() {
+    let (bench, rooms) = with_rooms();
+    let booked = book(&bench);
+    assign(&bench, &booked, Some(rooms[0]), None);
+    assign(&bench, &booked, Some(rooms[1]), Some(DAYS[1]));
+    let morning = at("2026-12-25T07:00:00Z");
+    bench.set_now(morning);
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    let (_, stay) = events(&bench).pop().unwrap();
+    assert_eq!([stay.doors[0].closes_at, stay.doors[1].opens_at], [morning; 2]);
+}
+
+#[test]
+fn a_room_is_occupied_as_long_as_its_door_opens_for_guests_who_move() {
+    for moves_early in [false, true] {
+        let (bench, rooms, booked) = arrived();
+        let is_occupied = || bench.call(&clerk(), ListRooms { hotel: hotel().id }).unwrap()[0].is_occupied;
+        assign(&bench, &booked, Some(rooms[1]), Some(DAYS[1]));
+        bench.advance_secs(15 * 3600);
+        assert!(is_occupied());
+        if moves_early {
+            assign(&bench, &booked, Some(rooms[1]), None);
+        } else {
+            bench.set_now(check_out_time(DAYS[1]));
+        }
+        assert!(!is_occupied());
+    }
 }
 
 #[test]

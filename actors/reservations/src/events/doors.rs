@@ -56,21 +56,33 @@ impl LocalTime {
         }
     }
 
-    /// A stay has one door at a time. A move is at check-out time, when the new room's last guests lose their door.
+    /// When a stay changes its room on this date: at check-out time, when the new room's last guests lose their door. Whatever staff
+    /// does on the day itself takes effect at once.
+    pub fn moves_at(&self, of: &Reservation, stay: &Stay, date: Date) -> Timestamp {
+        let moved = stay.moved.filter(|(day, _)| *day == date).map(|(_, at)| at);
+        let arrived = arrived_at(of, stay).filter(|at| self.times.business_date(&self.zone, *at) == date);
+        moved.or(arrived).unwrap_or_else(|| self.times.check_out.on(date, &self.zone))
+    }
+
+    /// A stay has one door at a time.
     fn door(&self, of: &Reservation, stay: &Stay, room: Room, nights: Nights) -> Door {
-        let check_out = |date| self.times.check_out.on(date, &self.zone);
-        // Whatever staff does on the day itself takes effect at once.
-        let moves_at =
-            |date| stay.moved.filter(|(day, _)| *day == date).map_or(check_out(date), |(_, at)| at);
         let (first, last) = (nights.from, nights.to.plus_days(1));
         let opens_at = if first == stay.check_in() {
             let check_in = self.times.check_in.on(first, &self.zone);
-            let arrived = of.time_for(stay.number, TimelineEvent::CheckedIn);
-            arrived.filter(|_| stay.state == StayState::InHouse).map_or(check_in, |at| at.min(check_in))
+            arrived_at(of, stay).map_or(check_in, |at| at.min(check_in))
         } else {
-            moves_at(first)
+            self.moves_at(of, stay, first)
         };
-        let closes_at = if last == stay.check_out() { check_out(last) } else { moves_at(last) };
+        let closes_at = if last == stay.check_out() {
+            self.times.check_out.on(last, &self.zone)
+        } else {
+            self.moves_at(of, stay, last)
+        };
         Door { room: room.id, number: room.number, nights, opens_at, closes_at }
     }
+}
+
+/// The timeline also has the check-ins that were undone.
+fn arrived_at(of: &Reservation, stay: &Stay) -> Option<Timestamp> {
+    of.time_for(stay.number, TimelineEvent::CheckedIn).filter(|_| stay.state == StayState::InHouse)
 }

@@ -11,9 +11,10 @@ use protocol::Principal;
 
 use super::segments::{self, Row};
 use crate::booking::lists::stay_index;
+use crate::events::doors::LocalTime;
 use crate::hotel::queries::{business_date, hotel};
-use crate::state::{FEEDS, ROOMS};
-use crate::{access, room_state};
+use crate::state::{FEEDS, RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::{access, clock, room_state, zone};
 
 /// How many past days are searched for occupied nights that make a room dirty. A check-out stores the dirty
 /// condition, so it needs no search.
@@ -70,7 +71,7 @@ pub(crate) fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     let rows = hotel.room_types.iter().flat_map(|room_type| segments::ending(view, room_type.id, from, last));
     for row in rows.filter(|(_, segment)| segment.from <= today) {
         if let Some(status) = row.1.room.and_then(|room| rooms.get_mut(&room)) {
-            add_stay(status, &row, today);
+            add_stay(view, status, &row, today);
         }
     }
     let mut rooms: Vec<_> = rooms.into_values().collect();
@@ -82,7 +83,7 @@ pub(crate) fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
 pub(crate) fn status(view: &View<'_>, room: Room, today: Date) -> RoomStatus {
     let rows = segments::in_room_of_view(view, &room, today.plus_days(-PAST_DAYS), today.plus_days(1));
     let mut status = vacant(room, today);
-    rows.iter().for_each(|row| add_stay(&mut status, row, today));
+    rows.iter().for_each(|row| add_stay(view, &mut status, row, today));
     status
 }
 
@@ -99,15 +100,26 @@ fn vacant(room: Room, today: Date) -> RoomStatus {
 }
 
 /// Adds a stay that has begun, or begins today.
-fn add_stay(status: &mut RoomStatus, &((_, until, ..), segment): &Row, today: Date) {
+fn add_stay(view: &View<'_>, status: &mut RoomStatus, row @ &((_, until, ..), segment): &Row, today: Date) {
     let is_in_house = segment.status == StayStatus::InHouse;
     let has_slept = segment.status != StayStatus::Expected && segment.from < today;
     if has_slept && until.min(today) > status.room.condition_set.date {
         status.condition = Condition::Dirty;
     }
-    status.is_occupied |= is_in_house && (until > today || segment.is_last);
+    status.is_occupied |=
+        is_in_house && (until > today || segment.is_last || (until == today && has_yet_to_move(view, row)));
     status.has_departure |=
         has_slept && (until == today || (until < today && is_in_house && segment.is_last));
     status.has_stayover |= has_slept && until > today;
     status.has_arrival |= !has_slept && until > today;
+}
+
+/// Whether guests who change their room after this row still have its door.
+fn has_yet_to_move(view: &View<'_>, &((room_type, until, id, number), _): &Row) -> bool {
+    let Some((found, facts)) = view.get(&RESERVATIONS, &id).zip(view.get(&ROOM_TYPES, &room_type)) else {
+        return false;
+    };
+    let now = clock::now_in(view, found.hotel);
+    let local = LocalTime { times: facts.times, zone: zone::named(&facts.time_zone), now };
+    found.stay(number).is_some_and(|stay| now < local.moves_at(&found, stay, until))
 }
