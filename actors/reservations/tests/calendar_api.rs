@@ -80,4 +80,24 @@ async fn prices_change_only_as_they_are_meant_and_from_the_version_that_was_read
     assert_eq!(patch(json!({"name": "On the house"})).await.status, 200);
     let further = patch(json!({"adult_amounts": {"1": 0}})).await;
     assert_eq!(further.json["errors"][0]["code"], "invalid-zero-price", "{}", further.text);
+
+    // One adult pays 40.00 less, also than a price in the calendar.
+    assert_eq!(patch(json!({"amount": 12_000, "adult_amounts": {"1": 8_000}})).await.status, 200);
+    let usual = update(json!({"amount": null}));
+    assert_eq!(put("", &usual, "*").await.status, 200);
+    let mut low = update(json!({"amount": 1_000}));
+    assert_eq!(put("", &low, "*").await.json["errors"][0]["pointer"], "/allow_zero_price");
+    low["allow_zero_price"] = json!(true);
+    assert_eq!(put("", &low, "*").await.status, 200);
+
+    let derived = json!({
+        "name": "Derived", "derived_from": {"rate_plan_name": "On the house", "percent": -10},
+        "cancellation": {"fee_percent": 100},
+    });
+    let made = api.send(&admin, "POST", &format!("{path}/rate-plans"), Some(derived.to_string()), &[]).await;
+    let derived = format!("{path}/rate-plans/{}", made.json["id"].as_str().unwrap());
+    let ignored = api.send(&admin, "PATCH", &derived, Some(json!({"amount": 5_000}).to_string()), &[]).await;
+    assert_eq!(ignored.json["errors"][0]["code"], "derived-with-prices", "{}", ignored.text);
+    let free = patch(json!({"amount": 0, "adult_amounts": {"1": null}, "allow_zero_price": true})).await;
+    assert_eq!(free.status, 200, "{}", free.text);
 }

@@ -114,7 +114,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChan
     }
     let replaced = turn.scan(&REPLACED_NIGHTS, &(hotel, number), parts as usize);
     let edits = replaced.into_iter().flat_map(|(_, edits)| edits).collect();
-    set_calendar::apply(turn, &SetCalendar::new(hotel, edits))?;
+    set_calendar::apply(turn, &SetCalendar { allows_zero_price: true, ..SetCalendar::new(hotel, edits) })?;
     let (last, undone) = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or_default();
     turn.put(&LAST_CALENDAR_CHANGE, &hotel, &(last, undone + 1));
     remove_replaced(turn, hotel, number, parts);

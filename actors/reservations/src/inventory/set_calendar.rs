@@ -9,7 +9,8 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use contracts::search::UpdateNights;
-use domain::{Currency, Date, Hotel, HotelId, RoomType, RoomTypeId};
+use domain::party::RoomParty;
+use domain::{Currency, Date, Hotel, HotelId, RatePlanId, RoomType, RoomTypeId, RoomUse};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
@@ -78,6 +79,15 @@ pub(super) fn apply(
             check(edit, room_type, &calendar)?;
             edit.each_night().for_each(|night| set(&mut calendar, night, &edit.change));
         }
+        let sets_price = edits.iter().flat_map(|edit| &edit.change.prices).any(|(_, price)| price.is_some());
+        if sets_price && !request.allows_zero_price {
+            let free = free_nights(&calendar, room_type, hotel.currency, nights);
+            let stored = || Calendar::of_turn(turn, id, nights.from, nights.to);
+            if !free.is_empty() && !free.is_subset(&free_nights(&stored(), room_type, hotel.currency, nights))
+            {
+                return Err(Refusal::Invalid(InvalidField::ZeroPrice));
+            }
+        }
         for (night, _) in before.into_iter().filter(|(night, old)| calendar.night(*night) != *old) {
             dates.insert(night);
             room_types.insert(id);
@@ -95,6 +105,27 @@ pub(super) fn apply(
         notify(turn, &hotel, room_type, &calendar, nights, &edits);
     }
     Ok((replaced, outcome))
+}
+
+/// The nights that cost nothing or less, each with its rate plan and number of adults. A price of 40 does that to one adult who pays 40
+/// less than two.
+fn free_nights(
+    calendar: &Calendar,
+    room_type: &RoomType,
+    currency: Currency,
+    nights: Nights,
+) -> BTreeSet<(Date, RatePlanId, u8)> {
+    let rates = calendar.rates(room_type, currency);
+    let mut free = BTreeSet::new();
+    for adults in 1..=room_type.sleeps {
+        let party = RoomParty { adults: adults.into(), children: Vec::new() };
+        let room = RoomUse { party: &party, nights: 0, promotion: None };
+        for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
+            let is_free = |night: &Date| rates.price(plan, *night, room).is_none_or(|price| price == 0);
+            free.extend(nights.each().filter(is_free).map(|night| (night, plan.id, adults)));
+        }
+    }
+    free
 }
 
 fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Result<(), Refusal> {

@@ -203,8 +203,10 @@ impl Api {
             hotel,
             edits: edits.collect(),
             expect: expected_version(if_match)?,
-            // Each update has checked its own prices.
-            allows_zero_price: true,
+            allows_zero_price: room_types
+                .iter()
+                .flat_map(|one| &one.updates)
+                .any(|one| one.allows_zero_price()),
             is_dry_run,
         };
         let outcome = self.0.call(&caller.call(), request).await?;

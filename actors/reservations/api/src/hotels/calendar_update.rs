@@ -138,6 +138,10 @@ impl CalendarUpdate {
 }
 
 impl Changes<CalendarUpdate> {
+    pub(super) const fn allows_zero_price(&self) -> bool {
+        self.record.allow_zero_price
+    }
+
     pub(super) fn edit(&self, room_type: RoomTypeId) -> CalendarEdit {
         let update = &self.record;
         let price = |price: &Changes<NightPriceUpdate>| {

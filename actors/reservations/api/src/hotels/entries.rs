@@ -106,7 +106,10 @@ impl Entry for RatePlanInput {
         if let Some(name) = changes.get("payment_terms_name") {
             self.payment = name.is_null().then_some(self.plan.payment);
         }
+        let amount = self.amount;
         input::patch(self, changes, faults);
+        let is_ignored = self.derived_from.is_some() && self.amount.is_some() && self.amount != amount;
+        faults.require("amount", !is_ignored, input::Code::new("derived-with-prices"));
     }
 
     /// Reservations refer to it.

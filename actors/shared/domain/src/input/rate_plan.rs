@@ -139,8 +139,10 @@ pub(super) fn refuse_zero_prices(
     let stored = stored.and_then(|hotel| hotel.room_types.iter().find(|old| old.id == room_type.id));
     for (index, (plan, input)) in room_type.rate_plans.iter().zip(inputs).enumerate() {
         let before = stored.and_then(|old| old.rate_plan(plan.id)).filter(|old| old.active);
-        let is_valid =
-            input.allow_zero_price || !(room_type.active && plan.active && gets_zero_price(plan, before));
+        // The price of a derived plan follows from a request about its base.
+        let is_meant = input.allow_zero_price
+            || (input.derived_from.is_some() && inputs.iter().any(|other| other.allow_zero_price));
+        let is_valid = is_meant || !(room_type.active && plan.active && gets_zero_price(plan, before));
         let path = format!("rate_plans/{index}/allow_zero_price");
         faults.require(&path, is_valid, Code::new("invalid-zero-price"));
     }
