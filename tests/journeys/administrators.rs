@@ -158,7 +158,7 @@ async fn the_client_of_a_hotel_lists_that_hotel_without_its_settings_until_it_is
     let server = TestServer::open().await;
     let (river, admin) = (server.hotel_id("river").await, server.admin().await);
     let base = format!("/v1/hotels/{river}");
-    let new = json!({"name": "Accountant", "scopes": ["books:read"]});
+    let new = json!({"name": "Accountant", "scope": "books:read"});
     let made = admin.post(&format!("{base}/clients"), &new).await.expect(200).json();
     let books = server.sign_in(text(&made["client_id"]), text(&made["client_secret"])).await;
     let hotels = books.get("/v1/hotels").await.expect(200).json();
