@@ -63,7 +63,8 @@ fn set_price(bench: &ReservationBench, hotel: &Hotel, plan: usize, night: &str, 
     let change =
         CalendarChange { prices: vec![(room.rate_plans[plan].id, Some(price))], ..CalendarChange::default() };
     let nights = Nights { from: date(night), to: date(night) };
-    bench.call(&administrator(), SetCalendar::one(hotel.id, room.id, nights, change)).unwrap();
+    let request = SetCalendar::one(hotel.id, room.id, nights, change);
+    bench.call(&administrator(), SetCalendar { allows_zero_price: true, ..request }).unwrap();
 }
 
 #[test]
