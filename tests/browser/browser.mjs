@@ -107,7 +107,7 @@ const PICTURES = {
   home: "home", change: "change", "day-changed": "booking-japanese", "operate-killed": "operate",
   "wedding-today": "desk-today", "wedding-bill": "desk-booking", "day-rates": "desk-rates", "desk-chart": "desk-chart",
   "setup-rooms": "setup-rooms", "setup-payments": "setup-payments", "setup-done": "setup-check", "desk-import": "desk-import",
-  "site-home": "website", "day-staff": "desk-staff", "desk-new": "desk-new", "desk-bill": "desk-panel", "desk-move": "desk-swap",
+  "day-staff": "desk-staff", "desk-new": "desk-new", "desk-bill": "desk-panel", "desk-move": "desk-swap",
   "mistakes-excess": "desk-payment", "mistakes-void": "desk-void", "desk-invoice": "desk-invoice", "wedding-account": "desk-company",
   "wedding-block": "desk-block", "wedding-guest": "desk-guest", "desk-housekeeping": "desk-housekeeping", "desk-tasks": "desk-tasks",
   "desk-reports": "desk-reports", "desk-channel-mapping": "desk-beds24",
