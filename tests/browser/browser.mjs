@@ -104,7 +104,7 @@ const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440
 
 // The pages that `REWRITE_PICTURES=1` saves for the README and the manual, with their names in docs/images. It needs `pngquant`.
 const PICTURES = {
-  home: "home", change: "change", "day-changed": "booking-japanese", "operate-killed": "operate",
+  home: "home", change: "change", "operate-killed": "operate",
   "wedding-today": "desk-today", "wedding-bill": "desk-booking", "day-rates": "desk-rates", "desk-chart": "desk-chart",
   "setup-rooms": "setup-rooms", "setup-payments": "setup-payments", "setup-done": "setup-check", "desk-import": "desk-import",
   "day-staff": "desk-staff", "desk-new": "desk-new", "desk-bill": "desk-panel", "desk-move": "desk-swap",
