@@ -27,6 +27,8 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     let other = client(&server, "channel:write", &river).await;
     let path = format!("{base}/channel-reservations/portal/A1");
 
+    let no_night = own.put(&path, &booking(1, 0)).await.expect(400).json();
+    assert_eq!(no_night["errors"][0]["code"], "invalid-stay-backwards", "{no_night}");
     own.get(&path).await.problem(404, "not-found");
     own.put(&path, &booking(1, 2)).if_match("\"1\"").await.expect(412);
     let first = own.put(&path, &booking(1, 2)).await.expect(200);

@@ -125,7 +125,7 @@ impl ChannelReservation {
         let Some(start) = self.stays.iter().map(|stay| stay.check_in).min() else { return };
         for (nth, stay) in self.stays.iter().enumerate() {
             let path = format!("stays/{nth}/check_out");
-            faults.require(&path, stay.check_in < stay.check_out, Code::new("ends-before-start"));
+            faults.require(&path, stay.check_in < stay.check_out, Code::new("invalid-stay-backwards"));
             let too_long = Code::new("invalid-too-many-nights").with("max", CHANNEL_NIGHTS_MAX);
             faults.require(&path, stay.check_out <= start.plus_days(CHANNEL_NIGHTS_MAX), too_long);
         }
