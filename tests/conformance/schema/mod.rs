@@ -1,7 +1,7 @@
 //! Guards the types that are stored or sent: a build must read everything that a release has written.
 //!
 //! The schema is derived from the source, because many of these types are private. `tests/goldens/schema.json` is that of this
-//! build, and a release copies it to `tests/released/VERSION/`. Until there is a release, types can change freely.
+//! build, and a release copies it to `tests/released/VERSION/`.
 
 mod compare;
 mod marks;
