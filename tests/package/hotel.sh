@@ -63,6 +63,8 @@ book Annecy
 first=$reservation
 
 step "Back up"
+on_machine 'nsenter --mount --target "$(systemctl show --property MainPID --value auberge)" test ! -w /tmp -a ! -w /var/tmp' ||
+    fail "the service would accept backups in a temporary folder"
 on_machine 'install --directory --owner auberge /mnt/backups'
 submit "$AUBERGE_URL/operate/settings/backups" /operate/settings/backups target=/mnt/backups >/dev/null
 eventually compgen -G "$work/disk/backups/*"
