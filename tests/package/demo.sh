@@ -4,7 +4,7 @@
 step "From the archive to a demo booking"
 export AUBERGE_URL=http://127.0.0.1:8080
 boot
-cp "$packages"/auberge-*-linux.tar.gz "$machine/root"
+cp "$packages"/auberge-*-linux.tar.xz "$machine/root"
 started=$(date +%s%3N)
 guide demo >"$work/demo.log" &
 eventually grep -q 'Auberge is ready' "$work/demo.log"
