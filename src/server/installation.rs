@@ -13,7 +13,7 @@ use token::Verifier;
 use ui::installation::{InboxMail, Passed, Reason, Rejection, Table, TableState, TestMail, Values};
 
 use crate::backups::recovery_file::RecoveryFile;
-use crate::backups::target::Target;
+use crate::backups::target::{self, Target};
 use crate::bank::PaymentSettings;
 use crate::instance::Instance;
 use crate::reload::Reload;
@@ -148,14 +148,14 @@ impl Installation {
             }
             Table::Backups => {
                 self.record_test(by).await?;
-                let local =
-                    |error: anyhow::Error| rejection(Reason::TargetFailed, None, &format!("{error:#}"));
-                let target =
-                    Target::open(&settings.backups.or_folder_in(self.data()), &self.reload.sealed.data.key)
-                        .map_err(local)?;
+                let backups = settings.backups.or_folder_in(self.data());
+                let is_bucket = backups.target.as_ref().is_some_and(|address| address.starts_with("s3://"));
+                let reason = if is_bucket { Reason::TargetFailed } else { Reason::FolderFailed };
+                let local = |error: anyhow::Error| rejection(reason, None, &format!("{error:#}"));
+                let target = Target::open(&backups, &self.reload.sealed.data.key).map_err(local)?;
                 match target.probe().await {
                     Ok(()) => Ok(Passed::Target(target.address)),
-                    Err(error) if target.address.starts_with("s3://") => Err(of_bucket(&error)),
+                    Err(error) if is_bucket => Err(of_bucket(&error)),
                     Err(error) => Err(local(error)),
                 }
             }
@@ -286,6 +286,8 @@ impl ui::installation::Installation for Installation {
                 is_pending: version != self.reload.version,
                 closes_to_restart: !settings.nodes.is_empty(),
                 has_sandbox: self.has_sandbox,
+                is_off_site: table == Table::Backups
+                    && settings.backups.target.as_deref().is_some_and(target::is_off_site),
                 dns_records: if table == Table::Mail { mail::dns_records(&settings) } else { Vec::new() },
                 webhook_events: &payments::WEBHOOK_EVENTS,
                 api_version: payments::API_VERSION,

@@ -95,6 +95,9 @@ export async function setUp() {
   await press(page, "Save and continue");
 
   await arrive(page, /setup\/backups/);
+  await fill(page, { target: "/proc/backups" });
+  await press(page, "Save and continue");
+  await notice(page, "Create it for the user that runs Auberge");
   await fill(page, { target: "s3://missing/inn", endpoint: S3_ENDPOINT, access_key_id: S3_KEY_ID, secret_access_key: S3_SECRET });
   await press(page, "Save and continue");
   await notice(page, "no bucket with this name");
@@ -125,7 +128,7 @@ export async function setUp() {
   await press(page, "Save");
   await reloadUntil(page, "/terms", "Our terms");
   await page.goto(`${SERVER_URL}/operate/settings/backups`);
-  assert.doesNotMatch(await page.content(), new RegExp(S3_SECRET));
+  assert.doesNotMatch(await page.content(), new RegExp(`${S3_SECRET}|on this machine only`));
 
   const pay = await bankField(page);
   await page.goto(`${SERVER_URL}/?check_in=${inDays(20)}&check_out=${inDays(22)}&adults=2`);

@@ -69,6 +69,7 @@ on_machine 'install --directory --owner auberge /mnt/backups'
 submit "$AUBERGE_URL/operate/settings/backups" /operate/settings/backups target=/mnt/backups >/dev/null
 eventually compgen -G "$work/disk/backups/*"
 eventually is_ready
+[[ $(browse "$AUBERGE_URL/operate/settings/backups") == *"on this machine only"* ]] || fail "a local folder passes for off-site"
 submit "$AUBERGE_URL/operate/settings/backups" /operate/recovery-file >"$work/auberge-recovery.json"
 cp "$work/auberge-recovery.json" "$machine/root"
 eventually has_backup_after 0

@@ -55,6 +55,8 @@ pub struct TableState {
     /// Whether it refuses connections while it does, as the node of a cluster.
     pub closes_to_restart: bool,
     pub has_sandbox: bool,
+    /// For backups: whether their target outlasts this machine.
+    pub is_off_site: bool,
     /// The names and values of TXT records for the sender's domain.
     pub dns_records: Vec<(String, String)>,
     /// The events that the bank should send.
@@ -102,8 +104,9 @@ pub enum Reason {
     BucketMissing,
     BucketKeys,
     BucketRegion,
-    /// A folder does not work, or a bucket's settings are not valid.
+    /// A bucket's settings are not valid.
     TargetFailed,
+    FolderFailed,
     HeartbeatFailed,
     BankIsLive,
     NoSandbox,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::settings::{Backups, Settings};
 
 const NOTE: &str = "This file opens all data of your Auberge site. Keep it in a password manager, not on the server. After losing the \
-                    server, run on a new one: auberge restore --recovery THIS_FILE --take-over --serve";
+                    server, run on a new one: auberge restore --recovery THIS_FILE --take-over";
 
 /// Its content, as JSON.
 #[derive(Serialize, Deserialize)]

@@ -35,8 +35,14 @@ pub struct Target {
     /// Signs the names of epochs, so that access to the target is not enough to stop an instance.
     epochs: MacKey,
     pub address: String,
-    /// Whether it outlasts this machine: a bucket, or a folder on a network file system.
+    /// See [`is_off_site`].
     pub is_off_site: bool,
+}
+
+/// Whether a target outlasts this machine: a bucket, or a folder on a network file system.
+pub fn is_off_site(address: &str) -> bool {
+    address.starts_with("s3://")
+        || rustix::fs::statfs(address).is_ok_and(|disk| NETWORK_FILE_SYSTEMS.contains(&disk.f_type.into()))
 }
 
 impl Target {
@@ -51,7 +57,7 @@ impl Target {
         let epochs = key.fixed_mac("backup-epoch");
         let Some(location) = address.strip_prefix("s3://") else {
             std::fs::create_dir_all(&address).with_context(|| format!("creating {address}"))?;
-            let is_off_site = NETWORK_FILE_SYSTEMS.contains(&rustix::fs::statfs(&address)?.f_type.into());
+            let is_off_site = is_off_site(&address);
             let store = Arc::new(LocalFileSystem::new_with_prefix(&address)?.with_fsync(true));
             return Ok(Self { store, prefix: installation, epochs, address, is_off_site });
         };

@@ -44,6 +44,7 @@ impl<F: Fn(&str) -> Option<Arc<Principal>> + Send + Sync> Installation for Uncon
             is_pending: false,
             closes_to_restart: false,
             has_sandbox: true,
+            is_off_site: false,
             dns_records: vec![("_dmarc.inn.example".into(), "v=DMARC1; p=none".into())],
             webhook_events: &[],
             api_version: "1",

@@ -21,7 +21,7 @@ template!(SettingsStep<'_>, "setup/installation.html");
 struct DoneStep {
     /// The address of the hotel's front desk.
     front_desk: String,
-    has_target: bool,
+    is_off_site: bool,
     awaits_restart: bool,
     /// `None` without a hotel, or while it cannot be checked.
     readiness: Option<Readiness>,
@@ -59,7 +59,7 @@ pub(super) async fn done(mut context: PageContext) -> Result<Response, PageError
     let title = text!(context.locale, readiness.as_ref().map_or("setup-check-not-ready", Readiness::verdict));
     let view = DoneStep {
         front_desk: hotel.map_or_else(|| "/desk".to_owned(), |hotel| format!("/desk/{hotel}")),
-        has_target: backups.values.contains_key("target"),
+        is_off_site: backups.is_off_site,
         awaits_restart: backups.is_pending && backups.closes_to_restart,
         readiness,
         dns_records: mail.dns_records,

@@ -141,7 +141,7 @@ setup-keep-days = Aufbewahrung täglicher Sicherungen in Tagen
 setup-recovery = Wiederherstellungsdatei
 setup-recovery-warning = Geht dieser Rechner verloren, kann ohne diese Datei niemand Ihre Sicherungen öffnen.
 setup-recovery-text = Sie enthält den Schlüssel, die Adresse und die Zugangsdaten. Bewahren Sie sie in einer Passwortverwaltung auf, nicht auf diesem Rechner.
-setup-recovery-command = Auf einem neuen Rechner stellt dieser Befehl alles wieder her:
+setup-recovery-command = Auf einem neuen Rechner stellt dieser Befehl alles wieder her und sagt, wie Sie es starten:
 setup-recovery-download = Wiederherstellungsdatei herunterladen
 
 setup-alerts = Warnungen
@@ -181,6 +181,7 @@ setup-bucket-missing = Der Speicherdienst kennt kein Ziel mit diesem Namen
 setup-bucket-keys = Der Speicherdienst hat die Schlüssel abgelehnt. Prüfen Sie sie und ob sie auflisten, lesen, schreiben und löschen dürfen
 setup-bucket-region = Das Ziel liegt in einer anderen Region
 setup-target-failed = Das Ziel hat die Testdatei nicht angenommen. Meldung: { $detail }
+setup-folder-failed = Der Ordner hat die Testdatei nicht angenommen. Meldung: { $detail }. Legen Sie ihn für den Benutzer an, unter dem Auberge läuft. Beim Debian-Paket muss er unter /mnt liegen.
 setup-bank-is-live = Hier werden echte Zahlungen angenommen, die sich nur mit echten Schlüsseln erstatten lassen
 setup-no-sandbox = In einem Rechnerverbund wird die Testbank in der Einstellungsdatei festgelegt
 setup-busy = Gerade werden andere Einstellungen übernommen. Speichern Sie in wenigen Sekunden erneut

@@ -148,7 +148,7 @@ setup-keep-days = Days to keep daily backups
 setup-recovery = Recovery file
 setup-recovery-warning = If this server is lost, nobody can open your backups without this file.
 setup-recovery-text = It has their key, their address and its credentials. Keep it in a password manager, and not on this server.
-setup-recovery-command = On a new server, this brings the site back:
+setup-recovery-command = On a new server, this restores the site, and says how to start it:
 setup-recovery-download = Download the recovery file
 
 # Legal texts
@@ -190,6 +190,7 @@ setup-bucket-missing = There is no bucket with this name
 setup-bucket-keys = The storage service refused the keys. Check them, and that they may list, read, write and delete in the bucket
 setup-bucket-region = The bucket is in another region
 setup-target-failed = The target did not take a test file: { $detail }
+setup-folder-failed = The folder did not take a test file: { $detail }. Create it for the user that runs Auberge. With the Debian package, it must be below /mnt.
 setup-bank-is-live = This site takes real payments, which only live keys can refund
 setup-no-sandbox = The nodes of a cluster get a sandbox from their settings file
 setup-busy = Other settings are being applied. Save again in a few seconds

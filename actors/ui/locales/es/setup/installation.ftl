@@ -136,7 +136,7 @@ setup-keep-days = Días que se guardan las copias diarias
 setup-recovery = Archivo de recuperación
 setup-recovery-warning = Si se pierde este servidor, nadie podrá abrir sus copias de seguridad sin este archivo.
 setup-recovery-text = Contiene su clave, su dirección y las credenciales. Guárdelo en un gestor de contraseñas, no en este servidor.
-setup-recovery-command = En un servidor nuevo, esto recupera el sitio:
+setup-recovery-command = En un servidor nuevo, esto recupera el sitio e indica cómo iniciarlo:
 setup-recovery-download = Descargar archivo de recuperación
 
 setup-alerts = Alertas
@@ -175,6 +175,7 @@ setup-bucket-missing = No hay ningún bucket con este nombre
 setup-bucket-keys = El servicio de almacenamiento ha rechazado las claves. Compruebe que son correctas y permiten listar, leer, escribir y eliminar en el bucket
 setup-bucket-region = El bucket está en otra región
 setup-target-failed = El destino no ha aceptado un archivo de prueba: { $detail }
+setup-folder-failed = La carpeta no ha aceptado un archivo de prueba: { $detail }. Créela para el usuario que ejecuta Auberge. Con el paquete de Debian, debe estar dentro de /mnt.
 setup-bank-is-live = Este sitio acepta pagos reales, que solo se pueden reembolsar con claves de producción
 setup-no-sandbox = En los nodos de un clúster, el sandbox se define en su archivo de configuración
 setup-busy = Se está aplicando otra configuración. Vuelva a guardar en unos segundos

@@ -136,7 +136,7 @@ setup-keep-days = Conservation des sauvegardes quotidiennes (jours)
 setup-recovery = Fichier de récupération
 setup-recovery-warning = Si ce serveur est perdu, personne ne pourra ouvrir vos sauvegardes sans ce fichier.
 setup-recovery-text = Il contient leur clé, leur adresse et ses identifiants. Gardez-le dans un gestionnaire de mots de passe, pas sur ce serveur.
-setup-recovery-command = Sur un nouveau serveur, ceci rétablit le site :
+setup-recovery-command = Sur un nouveau serveur, ceci rétablit le site et indique comment le démarrer :
 setup-recovery-download = Télécharger le fichier de récupération
 
 setup-alerts = Alertes
@@ -175,6 +175,7 @@ setup-bucket-missing = Aucun bucket ne porte ce nom
 setup-bucket-keys = Le service de stockage a refusé les clés. Vérifiez qu’elles sont correctes et permettent de lister, lire, écrire et supprimer dans le bucket
 setup-bucket-region = Le bucket est dans une autre région
 setup-target-failed = La destination a refusé un fichier test : { $detail }
+setup-folder-failed = Le dossier a refusé un fichier test : { $detail }. Créez-le pour l’utilisateur qui exécute Auberge. Avec le paquet Debian, il doit se trouver sous /mnt.
 setup-bank-is-live = Ce site accepte de vrais paiements, que seules des clés de production peuvent rembourser
 setup-no-sandbox = Pour les nœuds d’un cluster, la banque de test se définit dans leur fichier de configuration
 setup-busy = D’autres paramètres sont en cours d’application. Enregistrez de nouveau dans quelques secondes

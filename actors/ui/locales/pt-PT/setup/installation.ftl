@@ -136,7 +136,7 @@ setup-keep-days = Dias de conservação das cópias diárias
 setup-recovery = Ficheiro de recuperação
 setup-recovery-warning = Se este servidor se perder, ninguém conseguirá abrir as cópias de segurança sem este ficheiro.
 setup-recovery-text = Contém a chave, o endereço e as credenciais das cópias. Guarde-o num gestor de palavras-passe, e não neste servidor.
-setup-recovery-command = Num novo servidor, este comando repõe o site:
+setup-recovery-command = Num novo servidor, este comando repõe o site e indica como o iniciar:
 setup-recovery-download = Obter o ficheiro de recuperação
 
 setup-alerts = Alertas
@@ -175,6 +175,7 @@ setup-bucket-missing = Não existe nenhum bucket com este nome
 setup-bucket-keys = O serviço de armazenamento recusou as chaves. Verifique-as e confirme que permitem listar, ler, escrever e eliminar no bucket
 setup-bucket-region = O bucket está noutra região
 setup-target-failed = O destino não aceitou o ficheiro de teste: { $detail }
+setup-folder-failed = A pasta não aceitou o ficheiro de teste: { $detail }. Crie-a para o utilizador que executa o Auberge. Com o pacote Debian, tem de ficar dentro de /mnt.
 setup-bank-is-live = Este site recebe pagamentos reais, que só podem ser reembolsados com chaves de produção
 setup-no-sandbox = Os nós de um cluster obtêm o banco simulado do seu ficheiro de definições
 setup-busy = Estão a ser aplicadas outras definições. Guarde novamente dentro de segundos

@@ -238,6 +238,7 @@ fn rejection_text(locale: Locale, rejection: &Rejection) -> String {
         Reason::BucketKeys => "setup-bucket-keys",
         Reason::BucketRegion => "setup-bucket-region",
         Reason::TargetFailed => "setup-target-failed",
+        Reason::FolderFailed => "setup-folder-failed",
         Reason::HeartbeatFailed => "setup-heartbeat-failed",
         Reason::BankIsLive => "setup-bank-is-live",
         Reason::NoSandbox => "setup-no-sandbox",
