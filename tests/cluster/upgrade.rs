@@ -161,8 +161,10 @@ async fn no_group_reopens_under_a_program_that_changes_more_than_the_barriers_co
     for node in ["n1", "n2", "n3"] {
         restart(&mut cluster, node, next_rules("all"));
     }
+    // A node that is still starting does not handle the next SIGTERM.
     let is_blocked = |state: &Value| {
         state["nodes_to_restart"] == json!([])
+            && (0..3).all(|nth| state["nodes"][nth]["up"] == true)
             && state["obstacles"].to_string().contains("which has no barrier")
     };
     wait_for_upgrade(&cluster, "the obstacle", is_blocked).await;
