@@ -22,12 +22,6 @@ async function follow(subject, revision) {
   return ok(changes).status === 205 ? [changes, await load(subject)] : [changes];
 }
 
-// The same in the earlier commit.
-async function followByReloading(subject, revision) {
-  const current = ok(await subject.manager.get(`${subject.large.desk}/chart/revision`));
-  return String(current.body) === revision ? [current] : [current, await load(subject)];
-}
-
 async function measure(name, action) {
   let responses;
   const ms = await timeMs(async () => { responses = await action(); }), text = responses.map(({ body }) => body).join("");
@@ -35,12 +29,12 @@ async function measure(name, action) {
 }
 
 async function round(subject, number) {
-  const { server, large: { id }, update } = subject, sample = await measure("page", async () => [await load(subject)]);
+  const { server, large: { id } } = subject, sample = await measure("page", async () => [await load(subject)]);
   for (const [name, days] of [["elsewhere", ELSEWHERE], ["within", WITHIN]]) {
     const revision = revisionOf(await load(subject));
     await book(server, id, await offerFor(server, id, days + number));
     await server.untilDelivered();
-    Object.assign(sample, await measure(name, () => update(subject, revision)));
+    Object.assign(sample, await measure(name, () => follow(subject, revision)));
   }
   assert(sample.withinRows, "the chart does not show a new booking");
   return sample;
@@ -62,10 +56,8 @@ const drag = ({ server, large, manager }) => withBrowser(async (browser) => {
 });
 
 export default async function chart(builds) {
-  const subjects = await Promise.all((await largeHotels(builds)).map(async (subject) => {
-    const manager = await subject.server.manager(subject.large.id), reloads = (await manager.get(`${subject.large.desk}/chart/revision`)).status === 200;
-    return { ...subject, manager, update: reloads ? followByReloading : follow };
-  }));
+  const signedIn = async (subject) => ({ ...subject, manager: await subject.server.manager(subject.large.id) });
+  const subjects = await Promise.all((await largeHotels(builds)).map(signedIn));
   const result = await profiled("chart", subjects[0].server, () => inTurns("chart", ROUNDS, subjects, round));
   figure("The first load", "ms", result.pageMs);
   figure("After a booking elsewhere: rows", "", result.elsewhereRows, { max: 0 });

@@ -6,7 +6,7 @@ import { idleDay, measureUpkeep } from "../support/upkeep.mjs";
 export default async function upkeep(builds) {
   const subjects = (await largeHotels(builds)).map((subject) => ({ ...subject, hotelId: subject.large.id }));
   const { tasks: { check, backup, vacuum, drill }, daily, disk } = await measureUpkeep(subjects);
-  figure("A day's upkeep", "CPU-s", daily("seconds"), { ratioMax: 0.35, headline: "A day's upkeep for 80,000 bookings" });
+  figure("A day's upkeep", "CPU-s", daily("seconds"), { ratioMax: 1, headline: "A day's upkeep for 80,000 bookings" });
   figure("A check", "CPU-s", check.seconds);
   figure("Checks a month", "", each(subjects, ({ name }) => 30 * check.perDay?.[name]));
   figure("A full backup", "CPU-s", backup.seconds);

@@ -5,7 +5,8 @@ import { join, resolve } from "node:path";
 import { options, OUTPUT, ROOT, TARGET, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 
-export const BEFORE = "19058f32";
+// The earlier commit, if there is one. A name such as HEAD~1 would change its meaning in the tables and in the cache.
+export const BEFORE = options.before && await run("git", ["rev-parse", "--short=8", `${options.before}^{commit}`]);
 
 const cargo = (cwd, ...words) => execFileSync("cargo", words, { cwd, stdio: "inherit" });
 
@@ -25,10 +26,10 @@ async function buildBefore() {
   return release(source, target);
 }
 
-// This build, followed by the earlier one unless --alone is set. No status says how often retention asks for a vacuum.
+// This build, followed by the earlier one.
 export async function binaries() {
-  const now = { name: "now", vacuumEveryDays: 30, program: resolve(process.env.AUBERGE_BIN ?? release(ROOT, TARGET)) };
-  return options.alone ? [now] : [now, { name: "before", vacuumEveryDays: 1, program: resolve(process.env.BEFORE_BIN ?? await buildBefore()) }];
+  const now = { name: "now", program: resolve(process.env.AUBERGE_BIN ?? release(ROOT, TARGET)) };
+  return BEFORE ? [now, { name: "before", program: resolve(process.env.BEFORE_BIN ?? await buildBefore()) }] : [now];
 }
 
 // The generator of a hotel's past.

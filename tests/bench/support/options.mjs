@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 
 const flag = { type: "boolean" };
 export const { values: options, positionals: named } = parseArgs({
-  allowPositionals: true, options: { quick: flag, alone: flag, profile: flag, write: flag },
+  allowPositionals: true, options: { quick: flag, before: { type: "string" }, profile: flag, write: flag },
 });
 
 // A size or a duration: that of a real run, or that of a smoke test.

@@ -28,6 +28,7 @@ function cellsOf({ unit, values, against, max, ratioMax, ratioMin }) {
     compared: Number.isFinite(other) ? `${against}: ${amountOf(other, unit)}` : "",
     ratio: !hasRatio ? "" : ratio < 0.01 ? "< 0.01" : ratio.toFixed(2),
     goal: max !== undefined ? judged(max ? `≤ ${amountOf(max, unit)}` : "0", value, value <= max)
+      : against === "before" && !BEFORE ? ""
       : ratioMax ? judged(`≤ ${ratioMax} ×`, ratio, ratio <= ratioMax)
       : ratioMin ? judged(`≥ ${ratioMin} ×`, ratio, ratio >= ratioMin) : "",
   };

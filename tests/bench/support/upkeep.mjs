@@ -12,6 +12,8 @@ import { repeatDuring, sleep, sum, until } from "./timing.mjs";
 const DAY_MS = 86_400_000;
 // The defaults of `[backups]`.
 const KEEP_DAYS = 14, DRILL_EVERY_DAYS = 7;
+// No status says how often retention asks for a vacuum.
+const VACUUM_EVERY_DAYS = 30;
 // Three rounds of shipping.
 const IDLE_MS = size(60_000, 2000);
 
@@ -27,7 +29,7 @@ async function cost(name, server, action) {
 }
 
 // Each group has its own pace, and its rows are its share of the cost. If 95 % of the rows are checked every 20 days and the others
-// daily, an average day has 0.95 / 20 + 0.05 = 0.0975 checks. The earlier commit reports no pace, and checks daily.
+// daily, an average day has 0.95 / 20 + 0.05 = 0.0975 checks.
 const check = ({ server }) => cost("check", server, async () => {
   const since = Date.now() - 1000;
   await server.command("check");
@@ -35,7 +37,6 @@ const check = ({ server }) => cost("check", server, async () => {
     const checks = (await server.status()).groups.map(({ last_check }) => last_check);
     return checks.every((check) => Date.parse(check?.at) >= since) && checks;
   });
-  if (!checks.some(({ next_at }) => next_at)) return 1;
   return sum(checks.map(({ rows, at, next_at }) => rows * DAY_MS / (Date.parse(next_at) - Date.parse(at)))) / sum(checks.map(({ rows }) => rows));
 });
 
@@ -52,7 +53,7 @@ async function vacuum({ server, hotelId }) {
   await server.command("privacy", "erase", email);
   return cost("vacuum", server, async () => {
     await until("the vacuum", async () => !(await server.api("POST", "/v1/cluster/vacuum")).pending.length, 1000);
-    return 1 / server.build.vacuumEveryDays;
+    return 1 / VACUUM_EVERY_DAYS;
   });
 }
 
