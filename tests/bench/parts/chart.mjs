@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { windowOf, withBrowser } from "../support/browser.mjs";
 import { figure, inTurns, step } from "../support/figures.mjs";
-import { book, inDays, offerFor } from "../support/hotels.mjs";
+import { book, dayOf, inDays, offerFor } from "../support/hotels.mjs";
 import { ok } from "../support/http.mjs";
 import { largeHotels } from "../support/large.mjs";
 import { size } from "../support/options.mjs";
@@ -29,10 +29,12 @@ async function measure(name, action) {
 }
 
 async function round(subject, number) {
-  const { server, large: { id } } = subject, sample = await measure("page", async () => [await load(subject)]);
+  const { server, large } = subject, sample = await measure("page", async () => [await load(subject)]);
   for (const [name, days] of [["elsewhere", ELSEWHERE], ["within", WITHIN]]) {
     const revision = revisionOf(await load(subject));
-    await book(server, id, await offerFor(server, id, days + number));
+    const { check_in, total } = await book(server, large.id, await offerFor(server, large.id, days + number));
+    // The part `desk` recounts the reports from these.
+    large.bookings.push({ first: dayOf(check_in), nights: 1, cents: total.amount, status: "confirmed" });
     await server.untilDelivered();
     Object.assign(sample, await measure(name, () => follow(subject, revision)));
   }

@@ -20,9 +20,9 @@ async function setUp(build) {
   const server = await serve(build, { demo: true }), cities = [], below = random();
   await server.untilIdle();
   for (const name of CITIES) {
-    const { city, items } = json(await send("GET", `${server.url}/v1/search/hotels?city=${name}&${stay(30, 2)}`));
+    const { searched_city, items } = json(await send("GET", `${server.url}/v1/search/hotels?city=${name}&${stay(30, 2)}`));
     assert(items.length, `no hotels in ${name}`);
-    cities.push(city.id);
+    cities.push(searched_city.id);
   }
   const queries = list(50_000, (index) => `city=${cycle(cities, index)}&${stay(7 + below(300), 1 + below(7))}&${PARTIES[below(PARTIES.length)]}`);
   return { server, queries };

@@ -9,6 +9,7 @@ import { cycle, inParallel, list, timeMs } from "./timing.mjs";
 // Days count from 1970.
 const DAY_MS = 86_400_000, TODAY = Math.floor(Date.now() / DAY_MS);
 export const date = (day) => new Date(day * DAY_MS).toISOString().slice(0, 10);
+export const dayOf = (text) => Date.parse(text) / DAY_MS;
 export const inDays = (days) => date(TODAY + days);
 export const stay = (days, nights) => `check_in=${inDays(days)}&check_out=${inDays(days + nights)}`;
 
