@@ -57,7 +57,7 @@ async function connect({ server: { api }, control }, hotel, types) {
     return { external_id: String(room.id), room_type_id: id, rates: rate_plans.map((rate, index) => ({ external_id: String(index + 1), rate_plan_id: rate.id })) };
   });
   const switchOn = async () => {
-    await api("PATCH", path, { mapping: { external_id: String(id), rooms }, active: true });
+    await api("PATCH", path, { mapping: { external_id: String(id), room_mappings: rooms }, active: true });
     await until("the first sync", async () => {
       const status = await api("GET", path);
       assert(!status.failure, JSON.stringify(status.failure));
