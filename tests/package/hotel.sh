@@ -94,7 +94,7 @@ guide go-back
 eventually is_ready
 runs "$work/deb/usr/bin/auberge"
 expect "the booking before the upgrade" "$(status_of "$first")" confirmed
-expect "the booking after the upgrade" "$(status_of "$undone" 2>/dev/null)" 404
+expect "the booking after the upgrade" "$(status_of "$undone" 2>/dev/null || true)" 404
 book Annecy
 last=$reservation
 eventually has_backup_after "$(date --utc --date '+1 second' +%Y%m%dT%H%M%S)"
