@@ -78,7 +78,7 @@ async function staffPages(browser, server, hotelId, measure) {
     await page.getByRole("button", { name: "Sign in with the client" }).click();
     await page.locator(".map .replica").first().waitFor();
   };
-  await measure("console", { open, use: tap("main summary:visible") });
+  await measure("console", { open, use: tap("a[href='#activity']") });
 }
 
 async function loadAll(browser, { server }) {
