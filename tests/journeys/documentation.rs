@@ -80,7 +80,7 @@ impl Reader {
         std::fs::create_dir(&folder).unwrap();
         std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_auberge"), folder.join("auberge")).unwrap();
         let packed = Command::new("tar")
-            .args(["--remove-files", "-czf", &format!("{RELEASE}.tar.gz"), RELEASE])
+            .args(["--remove-files", "-cJf", &format!("{RELEASE}.tar.xz"), RELEASE])
             .current_dir(directory.path())
             .status();
         assert!(packed.unwrap().success());
