@@ -45,9 +45,10 @@ def is_live(account: Account) -> bool:
     return account.status not in ("held", "expired", "cancelled", "no_show")
 
 
-def is_written(invoice: Invoice) -> bool:
-    """By the desk, for a guest. The credit note for a simplified invoice that the desk replaces has an author, but no buyer."""
-    return bool(invoice.by and invoice.buyer and not invoice.company_id)
+def written(issued: Iterable[Invoice]) -> list[Invoice]:
+    """The invoices that the desk has written for a guest, and their credit notes. A simplified one has no buyer."""
+    own = [one for one in issued if one.by and one.buyer and not one.company_id]
+    return [one for one in own if one.cancels_id in (None, *(invoice.id for invoice in own))]
 
 
 LISTS_OF_ROOMS: dict[str, Callable[[Account, date], bool]] = {
@@ -263,7 +264,7 @@ class Invoices(Comparison):
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         def read(reference: str) -> object:
             issued = site.accountant.invoices.list_for_reservation(site.ids[reference])
-            invoices = sorted((one for one in issued if is_written(one)), key=lambda one: one.issued_on)
+            invoices = sorted(written(issued), key=lambda one: one.issued_on)
             return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
 
         references = [account.booking.reference for account in self._chosen(ledger)]

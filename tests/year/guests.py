@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
-from comparisons import Comparison, Facts, is_written
+from comparisons import Comparison, Facts, written
 from installation import Installation
 from ledger import Account, Ledger
 from rows import DAY
@@ -65,7 +65,7 @@ class ErasedGuests(Comparison):
             guest = site.desk.reservations.get(site.ids[reference]).guest
             facts[reference, "name and address"] = (guest.name, guest.email)
             invoices = site.accountant.invoices.list_for_reservation(site.ids[reference])
-            buyers = [invoice.buyer and invoice.buyer.name for invoice in invoices if is_written(invoice)]
+            buyers = [invoice.buyer and invoice.buyer.name for invoice in written(invoices)]
             facts[reference, "buyers of the invoices"] = buyers
             for text in (one.booking.name, one.booking.email, reference):
                 found = site.desk.guests.list(site.id, q=text, limit=100)

@@ -66,6 +66,7 @@ class Account:
     timer: datetime | None = None
     """When the server charges or refunds the card by itself, or ends the option."""
     is_registered: bool = False
+    has_overstayed: bool = False
     is_erased: bool = False
     second: "Account | None" = None
     """The second room, with its own guest, status and charges. This account pays them."""
@@ -282,7 +283,7 @@ class Account:
                 self.is_erased, self.is_registered = True, False
             case steps.Extend():
                 night = self.stay.check_out
-                self.stay = replace(self.stay, check_out=night + DAY)
+                self.stay, self.has_overstayed = replace(self.stay, check_out=night + DAY), True
                 self._set_prices(self.prices | {night: self._price(night)}, keeps_taxes=True)
             case steps.CheckOut(waives_fee):
                 self._check_out(waives_fee, now)

@@ -7,7 +7,7 @@ from auberge import ProblemCode, ProblemError, models
 
 import steps
 from channels import CHANNELS, Desk, send_message
-from comparisons import is_written
+from comparisons import written
 from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
@@ -88,6 +88,7 @@ def send(site: Installation, entry: Entry) -> None:
             invoice = models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS))
             if payment_days:
                 invoice.payment_days = payment_days
+            _cancel_invoice_of_overstay(site, id_, after)
             desk.invoices.create(id_, invoice)
         case steps.Overcharge():
             with _refused(ProblemCode.NOT_PAYABLE, "the saved card was charged more than the guest has agreed to"):
@@ -97,9 +98,8 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.Refund() as refund:
             _refund(site, id_, refund)
         case steps.CorrectInvoice() if after.invoices != before.invoices:
-            site.desk.invoices.cancel(
-                next(one.id for one in desk.invoices.list_for_reservation(id_) if is_written(one))
-            )
+            desk.invoices.cancel(written(desk.invoices.list_for_reservation(id_))[0].id)
+            _cancel_invoice_of_overstay(site, id_, after)
             desk.invoices.create(id_, models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS)))
         case steps.Dispute(amount):
             payment_id, charge = site.bank.largest_charge(id_)
@@ -140,6 +140,15 @@ def _correct(site: Installation, id_: str, kind: str, amount: int) -> None:
 def last_payment(site: Installation, id_: str) -> str:
     lines = site.desk.folios.get(id_).lines
     return next(str(line.payment_id) for line in reversed(lines) if line.kind == "payment")
+
+
+def _cancel_invoice_of_overstay(site: Installation, id_: str, account: Account) -> None:
+    """The booked nights were invoiced when their last day closed. The desk's invoice replaces a simplified one by itself, but not
+    one with the address from the register."""
+    if account.has_overstayed and account.is_registered:
+        for one in site.desk.invoices.list_for_reservation(id_):
+            if one.kind == "invoice" and one.buyer and not one.by and not one.credit_note_id:
+                site.desk.invoices.cancel(one.id)
 
 
 def _in_second_room(site: Installation, id_: str, step: steps.Step, room: Account) -> None:
