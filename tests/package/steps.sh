@@ -9,6 +9,13 @@ fail() { echo "FAILED: $*" >&2; exit 1; }
 expect() { [ "$2" = "$3" ] || fail "$1: expected '$3', found '$2'"; }
 http() { curl --silent --show-error --fail-with-body --max-time 60 --noproxy '*' "$@"; }
 
+# Prints the links of the pages in these files and folders that lead to no file.
+dead_links() {
+    grep -rHoP --include='*.md' '\]\(\K[^):#]+(?=[)#])' "$@" | while IFS=: read -r page link; do
+        [ -e "$(dirname "$page")/$link" ] || echo "$page: $link"
+    done
+}
+
 # Repeats a command for up to five minutes.
 eventually() {
     local deadline=$((SECONDS + 300))
