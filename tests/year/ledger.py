@@ -58,6 +58,8 @@ class Account:
     is_payment_requested: bool = False
     invoices: tuple[tuple[int, int], ...] = ()
     """The total and the days to pay of each that the desk has written, and of their credit notes."""
+    bill_at_close: int = 0
+    """The guest's highest bill at the close of a day from the departure on, if a step has followed that."""
     on_account: int = 0
     revision: int = 0
     """Counts the changes of this account."""
@@ -195,6 +197,8 @@ class Account:
     def after(self, step: Step, now: datetime) -> "Account":
         """The account after a step."""
         account = replace(self, revision=self.revision + 1)
+        if now.date() > self.departure:
+            account.bill_at_close = max(self.bill_at_close, self.charges - self.company_charges)
         account._apply(step, now)
         if account.status != self.status:
             if not isinstance(step, steps.Import):

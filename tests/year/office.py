@@ -164,6 +164,7 @@ def issue_withheld_invoices(site: Installation, ledger: Ledger) -> list[str]:
         account = ledger.accounts[site.reference(found.id)]
         if account.booking.channel != "import":
             total = site.desk.invoices.create(found.id, models.InvoiceCreate()).total.amount
-            if total <= SIMPLIFIED_MAX:
+            # It stays withheld if a late no-show or a discount has lowered the bill since.
+            if max(total, account.bill_at_close) <= SIMPLIFIED_MAX:
                 differences.append(f"{account.booking.reference}: an invoice of {total} was withheld")
     return differences
