@@ -75,7 +75,8 @@ def damage_service(site: Installation, today: date) -> None:
     holders = [replica["node"] for replica in group["replicas"]]
     cluster.stop()
     for node in holders:
-        file = cluster.data / node / "groups" / DAMAGED.replace("/", "-") / "tree" / "db"
+        # A restore or a snapshot has left `tree.1` in place of `tree`.
+        (file,) = (cluster.data / node / "groups" / DAMAGED.replace("/", "-")).glob("tree*/db")
         content = bytearray(file.read_bytes())
         spoilt = slice(64, len(content.rstrip(b"\0")), 97)
         content[spoilt] = bytes(byte ^ 0xFF for byte in content[spoilt])
