@@ -5,7 +5,9 @@ use contracts::reservations::{
     CheckIn, ExtraChoice, FolioItem, GetOffers, GetTaxProgress, NewLine, PostLine, PreviewTaxes, Refusal,
     Reservation, TaxProgress,
 };
-use domain::{Extra, ExtraId, ExtraUnit, Hotel, Money, Percent, PricePart, TaxDue, TaxRule, TouristTax};
+use domain::{
+    Extra, ExtraId, ExtraUnit, Hotel, Money, Percent, PricePart, TaxDue, TaxKind, TaxRule, TouristTax,
+};
 use protocol::Principal;
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
@@ -81,6 +83,21 @@ fn an_included_tax_keeps_the_price_and_discounts_follow() {
     // A new name is no new tax.
     save(&bench, |hotel| hotel.taxes[1].name = "MwSt.".into());
     assert_eq!(stored(&bench, &paid).version, found.version);
+}
+
+#[test]
+fn a_tax_that_has_not_changed_is_not_rounded_again() {
+    let city = TaxRule::new("City tax", Percent::from_basis_points(500), false).of_kind(TaxKind::Sales);
+    for (price, absorbs_tax_changes) in (10_005..10_015).flat_map(|price| [(price, false), (price, true)]) {
+        let mut inn = Hotel { taxes: vec![vat(10, true), city.clone()], absorbs_tax_changes, ..hotel() };
+        inn.room_types[0].rate_plans[0].amount = price;
+        let bench = open_with(inn);
+        let paid = confirmed(&bench, &user("ann"), nights(DAY, 3));
+        save(&bench, |hotel| hotel.taxes.splice(..1, rates(vat(10, true), vat(25, true))).for_each(drop));
+        let found = stored(&bench, &paid);
+        assert_eq!(percentages(&found)[2].0, 25);
+        assert_eq!((found.as_quote().nightly, found.balance()), (vec![price; 3], 0));
+    }
 }
 
 #[test]

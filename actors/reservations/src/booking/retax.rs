@@ -192,12 +192,15 @@ fn is_outdated(booked: &Quote, posted: &Folio, night: Date, hotel: &Hotel) -> bo
     let is_night = |date: Date| date == night;
     let difference = Taxes::posted(posted, is_night).plus(&Taxes::of(booked, is_night, hotel), -1);
     let increment = booked.currency.rounding_increment();
-    // One night can have the rounding differences of all.
-    let rounding = (booked.nightly.len() + booked.taxes.len() + 1) as i64 * increment;
     difference.0.iter().flatten().any(|tax| match tax.rate {
-        Some(_) => tax.amount.abs().max(tax.base.abs()) > rounding,
+        Some(_) => tax.amount.abs().max(tax.base.abs()) > rounding(booked),
         None => tax.base != 0 || increment == 1 || tax.amount.abs() > increment,
     })
+}
+
+/// The most by which rounding changes a tax on any nights of a quote, in minor units. One night can have the differences of all.
+fn rounding(quote: &Quote) -> i64 {
+    (quote.nightly.len() + quote.taxes.len() + 1) as i64 * quote.currency.rounding_increment()
 }
 
 /// The sum of the nights on some dates, with the taxes that are part of the total.
@@ -210,7 +213,9 @@ fn gross(posted: &Folio, dates: impl Fn(Date) -> bool) -> i64 {
 /// change so that they add up to it.
 fn tax_nights(quote: &mut Quote, posted: &Folio, nights: &[Date], total: Option<i64>, hotel: &Hotel) {
     let dates = quote.stay;
-    let mut taxes = Taxes::of(quote, |night| nights.contains(&night), hotel);
+    let is_chosen = |night: Date| nights.contains(&night);
+    let mut taxes =
+        Taxes::of(quote, is_chosen, hotel).rounded_as(Taxes::posted(posted, is_chosen), rounding(quote));
     let own = quote.priced_nights().filter(|(night, _)| nights.contains(night));
     let prices: Vec<i64> = own.map(|(_, price)| price).collect();
     let in_total = &mut taxes.0[0];

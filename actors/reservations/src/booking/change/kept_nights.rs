@@ -195,11 +195,23 @@ impl Taxes {
         self
     }
 
+    /// Gives each added percentage its `posted` amount, if they differ by at most `rounding` minor units. For example, 5 % of two
+    /// nights at 100.10 are posted as 5.01 and 5.00. Worked out on its own, the second night would cost a cent more.
+    pub fn rounded_as(self, posted: Self, rounding: i64) -> Self {
+        let mut difference = posted.plus(&self, -1);
+        for taxes in &mut difference.0 {
+            taxes.retain(|tax| !tax.included && is_rounding(tax, rounding));
+        }
+        self.plus(&difference, 1)
+    }
+
     /// Whether percentage taxes differ by at most `rounding` minor units, and all other taxes are equal.
     fn is_within(&self, rounding: i64, other: &Self) -> bool {
         let difference = Self(self.0.clone()).plus(other, -1);
-        let is_rounding =
-            |tax: &TaxAmount| tax.rate.is_some() && tax.amount.abs().max(tax.base.abs()) <= rounding;
-        difference.0.iter().flatten().all(is_rounding)
+        difference.0.iter().flatten().all(|tax| is_rounding(tax, rounding))
     }
+}
+
+fn is_rounding(difference: &TaxAmount, rounding: i64) -> bool {
+    difference.rate.is_some() && difference.amount.abs().max(difference.base.abs()) <= rounding
 }
