@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use contracts::payments::{BankMode, HotelMethod, PaymentStatus, RefundStatus, SettleRefund};
 use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, DeskTerms, GetOffers, Guest, NoShow, Payer,
-    PaymentOpening, RecordPayment, Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent, Undo,
+    PaymentOpening, Quote, RecordPayment, Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent,
+    Undo,
 };
 use domain::{CompanyId, Money, ReservationId, StayDates};
 use payments::Payments;
@@ -258,7 +259,14 @@ impl Acted {
     /// `done` was the reservation before the undo, and `now` after it. Terms and payments stay. Unless stays or charges have changed
     /// since the action, the states, the fee and the charges of each payer are those from before it.
     fn is_as_before(&self, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
-        let others = |found: &Reservation| (found.as_quote(), found.dues.open_payment, money_left(found));
+        let others = |found: &Reservation| {
+            let mut quote = found.as_quote();
+            // The nights that come back get the hotel's present VAT.
+            if now.terms.retaxed_at != done.terms.retaxed_at {
+                remove_included_taxes(&mut quote);
+            }
+            (quote, found.dues.open_payment, money_left(found))
+        };
         if others(done) != others(now) {
             return Err(format!("{}: an undo has changed {:?} to {:?}", now.id, others(done), others(now)));
         }
@@ -271,6 +279,11 @@ impl Acted {
         }
         Ok(())
     }
+}
+
+fn remove_included_taxes(quote: &mut Quote) {
+    quote.taxes.retain(|tax| !tax.included);
+    quote.combined.iter_mut().for_each(remove_included_taxes);
 }
 
 /// The states of the stays, the fee, and the charges of each payer.
