@@ -197,9 +197,11 @@ class Play:
             raise Failure(f"a stay from before the connection has become the reservation {made}")
         self.cases[OLD_STAY_EDITED] += 1
 
-    def _begin(self, shift: Shift) -> None:
+    def _change_vat(self, shift: Shift) -> None:
         if shift.new_vat_from:
             office.change_vat(self.site, shift.new_vat_from)
+
+    def _begin(self, shift: Shift) -> None:
         for group in shift.new_blocks:
             office.open_block(self.site, group)
         office.send_rooming_lists(self.site, shift.steps)
@@ -223,6 +225,7 @@ class Play:
         refusals = self._for_each_booking(shift.timers, self._send)
         if imported := [entry.after for entry in shift.steps if isinstance(entry.step, steps.Import)]:
             channels.import_all(self.site, imported)
+        self._change_vat(shift)
         self._begin(shift)
         entries = [entry for entry in shift.steps if not isinstance(entry.step, steps.Import)]
         if not fault:
@@ -279,6 +282,8 @@ class Play:
             site.cluster.wait_for_backup()
             worst_day.put_back_disk(site, now.date(), goes_on=True)
         site.advance(now)
+        # Before the portals' changes, as on the lost day: the order decides which night has an odd cent of VAT.
+        self._change_vat(lost[0])
         site.beds24.set_down(False)
         if has_old_tokens:
             site.paste_invite_code()
