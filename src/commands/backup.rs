@@ -92,7 +92,7 @@ async fn list(source: &OpenSource, json: bool) -> anyhow::Result<()> {
             format!("{:.1} MB", full.bytes as f64 / 1e6),
         ]
     };
-    output::print_table(&["id", "full backup of", "size"], found.fulls().map(row).collect());
+    output::print_table(&["id", "full backup of", "size"], found.fulls().map(row).collect())?;
     println!(
         "With the changes since, they reach {}. Only names and sizes were checked: `auberge backup verify` reads them.",
         catalogue::readable(latest)

@@ -152,7 +152,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
             let row =
                 |client: &Value| ["client_id", "name", "scope"].map(|name| text(&client[name])).to_vec();
-            output::print_table(&["client", "name", "scope"], clients.iter().map(row).collect());
+            output::print_table(&["client", "name", "scope"], clients.iter().map(row).collect())?;
         }
         Arguments::Rotate { client, overlap, json, target } => {
             rotate(&client, overlap, json, &target).await?;

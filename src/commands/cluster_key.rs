@@ -94,6 +94,5 @@ fn show(key: &ClusterKey, json: bool) -> anyhow::Result<()> {
         };
         vec![fingerprint, state.as_str().to_owned(), uses.to_owned()]
     };
-    output::print_table(&["key", "state", "use"], keys.map(row).collect());
-    Ok(())
+    output::print_table(&["key", "state", "use"], keys.map(row).collect())
 }

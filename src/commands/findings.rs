@@ -79,7 +79,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 return output::print_json(&findings);
             }
             let columns = ["payment", "kind", "state", "amount", "hotel", "stay", "guest", "email", "mailed"];
-            output::print_table(&columns, findings.iter().map(row).collect());
+            output::print_table(&columns, findings.iter().map(row).collect())?;
         }
         Arguments::Mail { payment: Some(payment), json, target, .. } => {
             let finding = mail(&target.sign_in().await?, &payment, json).await?;

@@ -37,6 +37,5 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     output::print_table(
         &["hotel", "name", "city", "reference", "currency", "on sale"],
         hotels.iter().map(row).collect(),
-    );
-    Ok(())
+    )
 }

@@ -109,8 +109,7 @@ fn show(keys: &Keys, json: bool) -> anyhow::Result<()> {
         ]
     };
     let columns = ["key", "signs", "state", "active from", "retired at"];
-    output::print_table(&columns, keys.items.iter().map(row).collect());
-    Ok(())
+    output::print_table(&columns, keys.items.iter().map(row).collect())
 }
 
 fn dkim(file: &std::path::Path, config: Option<&std::path::Path>, json: bool) -> anyhow::Result<()> {

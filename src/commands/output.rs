@@ -1,6 +1,6 @@
 //! Output that commands share: JSON and tables.
 
-use std::io::Write;
+use std::io::{ErrorKind, Write};
 
 use clap::builder::styling::{AnsiColor, Styles};
 use console::{Color, Style, Term};
@@ -25,32 +25,39 @@ const STATES: [(&str, Color); 9] = [
     (" QUARANTINED ", Color::Red),
 ];
 
+/// Prints `text` as it is.
+///
+/// # Errors
+/// When standard output fails. A reader that stops early, such as `head` or a pager, is no error.
+pub fn print(text: impl AsRef<[u8]>) -> anyhow::Result<()> {
+    match std::io::stdout().write_all(text.as_ref()) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
+        Ok(()) | Err(_) => Ok(()),
+    }
+}
+
 /// Prints `value` as JSON.
 ///
 /// # Errors
-/// When standard output is closed.
+/// As [`print()`].
 pub fn print_json<T: Serialize>(value: &T) -> anyhow::Result<()> {
-    let mut out = std::io::stdout().lock();
-    serde_json::to_writer_pretty(&mut out, value)?;
-    writeln!(out)?;
-    Ok(())
+    print(serde_json::to_string_pretty(value)? + "\n")
 }
 
 /// Prints `value` with `--json`, and otherwise `text`.
 ///
 /// # Errors
-/// When standard output is closed.
+/// As [`print()`].
 pub fn print_either<T: Serialize>(json: bool, value: &T, text: &str) -> anyhow::Result<()> {
-    if json {
-        return print_json(value);
-    }
-    println!("{text}");
-    Ok(())
+    if json { print_json(value) } else { print(format!("{text}\n")) }
 }
 
 /// Prints a table.
-pub fn print_table(head: &[&str], rows: Vec<Vec<String>>) {
-    println!("{}", table(head, rows));
+///
+/// # Errors
+/// As [`print()`].
+pub fn print_table(head: &[&str], rows: Vec<Vec<String>>) -> anyhow::Result<()> {
+    print(table(head, rows) + "\n")
 }
 
 /// Formats a table. On a terminal that is too narrow, long texts are wrapped, and the last columns are left out.

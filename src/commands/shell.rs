@@ -1,12 +1,11 @@
 //! `auberge completions`, `auberge manual` and `auberge licenses`, whose output packages install.
 
-use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 
 use anyhow::Context;
 use clap::{Args, CommandFactory};
 
-use super::Command;
+use super::{Command, output};
 
 const NOTICES: &str = concat!(
     include_str!("../../nodes/deploy/notices/program.txt"),
@@ -29,7 +28,7 @@ pub fn completions(arguments: &Completions) -> anyhow::Result<()> {
     // The library panics when its writer fails.
     let mut script = Vec::new();
     clap_complete::generate(arguments.shell, &mut Command::command(), "auberge", &mut script);
-    print(&script)
+    output::print(script)
 }
 
 pub fn manual(Manual { folder }: &Manual) -> anyhow::Result<()> {
@@ -41,13 +40,5 @@ pub fn manual(Manual { folder }: &Manual) -> anyhow::Result<()> {
 }
 
 pub fn licenses() -> anyhow::Result<()> {
-    print(NOTICES.as_bytes())
-}
-
-/// A pager that is closed early is no error.
-fn print(text: &[u8]) -> anyhow::Result<()> {
-    match std::io::stdout().write_all(text) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
-        Ok(()) | Err(_) => Ok(()),
-    }
+    output::print(NOTICES)
 }

@@ -172,6 +172,12 @@ async fn the_client_of_a_hotel_lists_that_hotel_without_its_settings_until_it_is
     let listed = parsed(&server.operate(&["hotels", "--json"]).done());
     assert!(listed.as_array().unwrap().len() > 1 && listed.as_array().unwrap().contains(hotel), "{listed}");
     assert!(server.operate(&["hotels"]).done().contains(&river));
+    for arguments in [&["hotels"][..], &["hotels", "--json"]] {
+        // As in `auberge hotels | head`.
+        let (_, unread) = std::io::pipe().unwrap();
+        let ran = server.operator_command(arguments).stdout(unread).output().unwrap();
+        assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    }
     assert_eq!(
         parsed(&server.auberge(&["health", "--ready", "--json", "--url", &server.url]).done())["status"],
         "ok"

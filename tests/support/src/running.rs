@@ -296,7 +296,14 @@ impl TestServer {
 
     /// Runs a CLI command with the administrator's credentials.
     pub fn operate(&self, arguments: &[&str]) -> Ran {
-        Ran::of(self.command().args(arguments).arg("--admin").arg(self.data.join("admin.json")))
+        Ran::of(&mut self.operator_command(arguments))
+    }
+
+    /// The command that [`Self::operate`] runs.
+    pub fn operator_command(&self, arguments: &[&str]) -> Command {
+        let mut command = self.command();
+        command.args(arguments).arg("--admin").arg(self.data.join("admin.json"));
+        command
     }
 
     /// Imports hotels with `auberge import hotels`.
