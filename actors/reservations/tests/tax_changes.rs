@@ -157,6 +157,24 @@ fn closed_nights_keep_their_taxes_when_a_portal_extends_the_stay() {
 }
 
 #[test]
+fn a_portal_s_new_total_is_kept_to_the_cent_beside_an_added_tax() {
+    let city = TaxRule::new("City tax", Percent::from_basis_points(500), false).of_kind(TaxKind::Sales);
+    let message = |revision, total| portal::booking(revision, [portal::room(nights(DAY, 3), total)]);
+    for total in 31_525..31_540 {
+        let bench = open_with(Hotel { taxes: vec![vat(10, true), city.clone()], ..hotel() });
+        let booked = portal::applied(&bench, message(1, 31_532));
+        bench.set_now(at("2026-12-24T16:00:00Z"));
+        bench.call(&desk(), CheckIn::all(booked.id)).unwrap();
+        bench.set_now(at("2026-12-25T09:00:00Z"));
+        save(&bench, |hotel| hotel.taxes[0] = vat(25, true));
+        let changed = portal::applied(&bench, message(2, total));
+        assert_eq!((changed.booked_total(), changed.totals().charges), (total, total));
+        assert_eq!(changed.as_quote().nightly[0], booked.as_quote().nightly[0]);
+        check(&bench);
+    }
+}
+
+#[test]
 fn holds_and_pending_changes_get_the_new_rate_when_they_are_paid() {
     let (bench, ann) = (open_with(inn(false)), user("ann"));
     let held = hold(&bench, &user("bob"), quote(&bench, nights(DAY, 1), 1)).unwrap();

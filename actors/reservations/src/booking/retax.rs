@@ -17,7 +17,7 @@ use domain::tourist_tax::{self, Occupancy};
 use domain::{BookedExtra, Currency, Date, Extra, Hotel, Percent, TaxAmount, TaxDue};
 
 use super::agreed_price::{of_day_use, of_total, set_total};
-use super::change::kept_nights::{Taxes, set_taxes};
+use super::change::kept_nights::{Taxes, is_rounding, set_taxes};
 use super::external::channel::conversion::with_tourist_tax;
 use crate::folio::{self, Posting};
 
@@ -193,7 +193,7 @@ fn is_outdated(booked: &Quote, posted: &Folio, night: Date, hotel: &Hotel) -> bo
     let difference = Taxes::posted(posted, is_night).plus(&Taxes::of(booked, is_night, hotel), -1);
     let increment = booked.currency.rounding_increment();
     difference.0.iter().flatten().any(|tax| match tax.rate {
-        Some(_) => tax.amount.abs().max(tax.base.abs()) > rounding(booked),
+        Some(_) => !is_rounding(tax, rounding(booked)),
         None => tax.base != 0 || increment == 1 || tax.amount.abs() > increment,
     })
 }

@@ -212,6 +212,7 @@ impl Taxes {
     }
 }
 
-fn is_rounding(difference: &TaxAmount, rounding: i64) -> bool {
+/// Whether a difference is that of a percentage, and at most `rounding` minor units.
+pub(in crate::booking) fn is_rounding(difference: &TaxAmount, rounding: i64) -> bool {
     difference.rate.is_some() && difference.amount.abs().max(difference.base.abs()) <= rounding
 }
