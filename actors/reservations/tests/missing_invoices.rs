@@ -2,12 +2,12 @@
 
 use contracts::reservations::{
     AuditTask, Buyer, CheckIn, CheckOut, ExternalStatus, GetDay, InvoiceGap, IssueInvoice,
-    ListMissingInvoices, NewLine, PaymentFailed, Position, Refusal, Reservation, Source,
+    ListMissingInvoices, NewLine, PaymentFailed, Position, Refusal, Reservation, RetryCharge, Source,
 };
 use domain::{Money, PaymentTerms, ReservationId};
 use reservations::{Effect, Occasion};
 
-use crate::collection::{DAY, DEPOSIT, booked_with, charged, go_to, now};
+use crate::collection::{DAY, DEPOSIT, booked_with, charged, charges, go_to, now};
 use crate::common::*;
 use crate::erasure::erase_person;
 use crate::external::{external, record};
@@ -81,6 +81,26 @@ fn a_guest_who_may_not_have_come_gets_no_payment_request_after_the_stay() {
         let failure = PaymentFailed { reservation: booked.id, payment, needs_authentication: false };
         bench.call(&payments(), failure).unwrap();
         assert_eq!(now(&bench, &booked).payment_request().is_some(), is_checked_in);
+    }
+}
+
+#[test]
+fn only_staff_repeats_a_charge_that_has_failed_after_the_stay() {
+    for needs_authentication in [false, true] {
+        let (bench, booked) = booked_with(DEPOSIT);
+        go_to(&bench, "2026-12-17T14:00:00Z");
+        bench.set_now(at(DEPARTURE));
+        let reservation = booked.id;
+        for _ in 0..2 {
+            let payment = charged(&bench, 14_700).payment;
+            bench.call(&payments(), PaymentFailed { reservation, payment, needs_authentication }).unwrap();
+            bench.advance_secs(86_400);
+            assert_eq!((charges(&bench), tasks(&bench, &booked)), (vec![], vec![AuditTask::OverdueArrival]));
+            bench.call(&staff(hotel().id), RetryCharge { reservation, amount: None, expect: None }).unwrap();
+        }
+        let charge = charged(&bench, 14_700);
+        pay_sum(&bench, &booked, charge.payment.0, charge.amount);
+        assert_eq!(now(&bench, &booked).balance(), 0);
     }
 }
 

@@ -187,6 +187,10 @@ pub(in crate::booking) fn request(
     // The guests may never have come. The night audit has a task for it.
     if reason != RequestReason::Staff && today >= reservation.departure() && reservation.is_in_doubt() {
         reservation.dues.collection.take_if(|open| matches!(open, Collection::Charging { .. }));
+        // Without a request that records the failure, the next timer would charge the card again.
+        if matches!(reason, RequestReason::ChargeFailed | RequestReason::AuthenticationRequired) {
+            reservation.folio.left_to_staff += reservation.automatic_at(now).collectable;
+        }
         return;
     }
     reservation.dues.collection = Some(Collection::Requested(PaymentRequest { amount, at: now, reason }));

@@ -24,8 +24,8 @@ pub struct Folio {
     /// The amount that each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a
     /// cancellation does not.
     pub withheld: Vec<(Payer, i64)>,
-    /// The part of the booker's balance that only staff collects, in minor units: money that was refunded beyond the credit, or whose
-    /// payment was voided. It falls with the balance.
+    /// The part of the booker's balance that only staff collects, in minor units: money that was refunded beyond the credit, whose
+    /// payment was voided, or whose charge has failed without a payment request. It falls with the balance.
     pub left_to_staff: i64,
 }
 
