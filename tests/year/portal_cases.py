@@ -45,6 +45,8 @@ class Dealer:
                 after = story.index((times[steps.CheckIn], steps.CheckIn())) + 1
                 story = [*story[:after], (times[steps.CheckIn], steps.ChargeVirtualCard()), *story[after:]]
             case "entered by hand":
+                # Like an import, it must not resemble another guest's booking by chance.
+                booking = replace(booking, name=f"{booking.name}sen")
                 story = [story[0], (datetime.combine(booked_at.date() + DAY, MORNING), steps.LateMessage()), *rest]
         return replace(booking, case=case), story
 
