@@ -478,6 +478,11 @@ class Ledger:
         self.first_day = min(self.first_day, day)
         self.today, self.changed, self.billed = day, set(), set()
 
+    def forget_check_in(self, reference: str) -> None:
+        account = self.accounts[reference]
+        events = tuple(event for event in account.events if event != "reservation.checked_in")
+        self.accounts[reference] = replace(account, events=events)
+
     def enter(self, booking: Booking, step: Step, now: datetime) -> Entry:
         if isinstance(step, steps.Request):
             # Its revisions come before those of the booking.

@@ -297,7 +297,9 @@ class Play:
             self._begin(shift)
         erasures = [entry for entry in entries if isinstance(entry.step, steps.Erase)]
         others = [entry for entry in entries if not isinstance(entry.step, steps.Erase)]
-        differences += self._for_each_booking(others, lambda one: recovery.repeat(site, one, self._patience))
+        differences += self._for_each_booking(
+            others, lambda one: recovery.repeat(site, self.ledger, one, self._patience)
+        )
         self._end(lost[-1])
         recovery.close_findings(site)
         recovery.confirm_checklist(site, str(backup.open_day))

@@ -98,7 +98,7 @@ def wait_for_reconciliation(site: Installation, before: dict[str, Charge]) -> No
     raise Failure(f"reconciliation does not record the payments of {', '.join(map(site.reference, waiting))}")
 
 
-def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
+def repeat(site: Installation, ledger: Ledger, entries: list[Entry], patience: float) -> None:
     """Repeats the lost entries of one booking, except those that the server has to recover from the bank."""
     booking = entries[0].after.booking
     is_lost = isinstance(entries[0].step, steps.Book)
@@ -113,6 +113,11 @@ def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
                 _repeat_discount(site, site.ids[booking.reference], refund, patience)
             case steps.Cancel() if booking.card and not is_lost:
                 _wait_for_cancellation(site, entry.after, patience)
+            case steps.Cancel() if booking.card and _is_no_longer_free(site, entry):
+                channels.Desk().cancel(site, entry.after, site.ids[booking.reference])
+            case steps.CheckIn() if entry.after.stay.check_out == ledger.today:
+                # It was entered late, and now check-out time has passed. A stay that is over is only checked out.
+                ledger.forget_check_in(booking.reference)
             case steps.Change() if booking.card and not is_lost:
                 _repeat_change(site, entry)
             case _:
@@ -145,13 +150,17 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
     """Without the change, its payment or a later charge may pay for nothing. It is then refunded, and made again."""
     reference = entry.after.booking.reference
     site.paid_again[reference] += _refund_unmatched(site, reference)
-    before, after, free_days = entry.before, entry.after, entry.after.booking.terms.free_days_before
-    is_late = free_days is not None and site.now() >= before.stay.days_before(free_days)
-    if is_late and after.rooms < before.rooms and after.fees == before.fees:
-        # It was free when the guest made it. Now only the desk can enter it without a fee.
-        channels.Desk().change(site, after, site.ids[reference])
+    if entry.after.rooms < entry.before.rooms and _is_no_longer_free(site, entry):
+        channels.Desk().change(site, entry.after, site.ids[reference])
     else:
         operations.send(site, entry)
+
+
+def _is_no_longer_free(site: Installation, entry: Entry) -> bool:
+    """It was free when the guest did it. Now only the desk can enter it without a fee."""
+    free_days = entry.after.booking.terms.free_days_before
+    is_late = free_days is not None and site.now() >= entry.before.stay.days_before(free_days)
+    return is_late and entry.after.fees == entry.before.fees
 
 
 def _repeat_discount(site: Installation, id_: str, refund: steps.Refund, patience: float) -> None:
