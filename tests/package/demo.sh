@@ -6,7 +6,8 @@ export AUBERGE_URL=http://127.0.0.1:8080
 boot
 cp "$packages"/auberge-*-linux.tar.xz "$machine/root"
 started=$(date +%s%3N)
-guide demo >"$work/demo.log" &
+# It runs until `destroy` kills it, which is no failure.
+(trap - ERR; guide demo) >"$work/demo.log" &
 eventually grep -q 'Auberge is ready' "$work/demo.log"
 connect './auberge-*-linux/auberge'
 book Munich
