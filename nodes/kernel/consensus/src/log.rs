@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::io;
 use std::ops::{Bound, RangeBounds};
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
@@ -253,8 +254,13 @@ impl RaftLogStorage<Types> for Log {
     }
 
     async fn purge(&mut self, upto: LogId) -> io::Result<()> {
+        // Later purges follow a snapshot. At start-up, openraft purges up to the state if that is ahead of the log, and takes it to
+        // be on disk. It need not be: a follower has applied entry 12 before the log failed to write it, and is opened again.
+        if !self.shared.started.load(Ordering::Acquire) {
+            self.shared.flush().await.map_err(io::Error::other)?;
+        }
         self.recent().purge(upto.index);
-        self.submit(purge_record(upto), None);
+        self.submit(Record::Purge { upto: upto.index, mark: mark(upto) }, None);
         Ok(())
     }
 }
@@ -276,10 +282,6 @@ pub(crate) fn batch_record(first: u64, entries: &[LogEntry]) -> io::Result<Recor
 
 pub(crate) fn vote_record(vote: Vote) -> Record {
     Record::Vote(format::encode(&format::Vote::from(vote)).into())
-}
-
-pub(crate) fn purge_record(upto: LogId) -> Record {
-    Record::Purge { upto: upto.index, mark: mark(upto) }
 }
 
 pub(crate) fn mark(id: LogId) -> Arc<[u8]> {

@@ -8,7 +8,7 @@ use openraft::storage::RaftLogStorage;
 use openraft::{EntryPayload, RaftLogReader};
 use store::{Batch, NodeLog, State};
 
-use crate::log::{Log, batch_record, purge_record, vote_record};
+use crate::log::{Log, batch_record, vote_record};
 use crate::metadata::{REPLICATED_FROM, applied_row, applied_state, new_identity_row};
 use crate::shared::Shared;
 use crate::start::StartError;
@@ -61,7 +61,7 @@ pub async fn recover_as_sole_voter(
     let applied = applied_of(state).await?;
     if let Some(applied) = applied.filter(|applied| known.is_none_or(|known| known < *applied)) {
         // The log lacks entries that the state has applied, so it begins after them.
-        own.write(purge_record(applied)).await.map_err(store_error)?;
+        own.purge(applied).await.map_err(store_error)?;
     }
     let last = known.max(applied);
     let voted = own.read_vote().await.map_err(store_error)?.map_or(0, |vote| vote.leader_id.term);

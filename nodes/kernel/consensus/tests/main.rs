@@ -5,4 +5,5 @@ mod common;
 mod leases;
 mod repeated_changes;
 mod single_voter;
+mod state_ahead_of_log;
 mod three_voters;

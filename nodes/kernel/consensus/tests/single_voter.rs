@@ -10,14 +10,14 @@ use consensus::{
 };
 use store::{LogSettings, NodeLog};
 
-async fn single_voter(disks: &Disks, settings: Settings) -> Node {
+pub async fn single_voter(disks: &Disks, settings: Settings) -> Node {
     let node = start(7, disks, settings, Arc::new(NoNetwork)).await;
     node.replica.initialize(members(&[7])).await.unwrap();
     leader([&node]).await;
     node
 }
 
-async fn put(node: &Node, keys: std::ops::Range<u32>) {
+pub async fn put(node: &Node, keys: std::ops::Range<u32>) {
     let proposals = keys.map(|key| node.replica.propose(format!("{key:06}").into_bytes()));
     for reply in futures::future::join_all(proposals).await {
         reply.unwrap();
