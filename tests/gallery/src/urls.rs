@@ -85,6 +85,8 @@ impl Gallery {
             ("search", "find?q=ada"),
             ("reports", "reports"),
             ("report by day", "reports?table=days"),
+            // Whatever today is: wide dates, and one of them under the last bar.
+            ("reports, 33 nights", "reports?from=2026-02-26&to=2026-03-30"),
             ("journal", "books"),
             ("trial balance", "books/trial-balance"),
             ("ledger of deposits", "books/deposits"),

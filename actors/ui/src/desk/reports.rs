@@ -13,10 +13,11 @@ use spreadsheets::report::{self, Subject, Table};
 use super::frame::{Desk, Section};
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
-/// The size of a chart's plot, and the space left of it, in the units of its `viewBox`.
-const PLOT: (f64, f64, f64) = (510.0, 170.0, 100.0);
-/// The most dates on the axis of a chart. So many fit on a phone.
-const LABELS_MAX: usize = 6;
+/// The size of a chart's plot, and the space left of it, in the units of its `viewBox`, which is 640 wide. The rest is for the half
+/// of a date that stands out under the last bar.
+const PLOT: (f64, f64, f64) = (490.0, 170.0, 100.0);
+/// The room for a date on the axis, in the same units. The widest, "30 de mar." on a phone, takes just under 100.
+const LABEL_WIDTH: f64 = 108.0;
 
 #[derive(Clone, Input)]
 struct Period {
@@ -226,6 +227,7 @@ fn chart(
     let step = width / now.len() as f64;
     let y = |value: i64| (height - height * value.max(0) as f64 / top as f64).round();
     let label: fn(Locale, Date) -> String = if by_month { format::month } else { format::day_month };
+    let bars_per_label = (LABEL_WIDTH / step).ceil() as usize;
     let bar = |(index, &(date, sum)): (usize, &ReportDay)| {
         let x = left + step * index as f64;
         let value = of(sum);
@@ -237,7 +239,7 @@ fn chart(
             middle: (x + step / 2.0).round(),
             is_open: date >= comparison.books.open_day,
             about: format!("{}: {}", report::step_name(locale, date, by_month), exact(value)),
-            label: index.is_multiple_of(now.len().div_ceil(LABELS_MAX)).then(|| label(locale, date)),
+            label: index.is_multiple_of(bars_per_label).then(|| label(locale, date)),
         }
     };
     let point = |(index, &(_, sum)): (usize, &ReportDay)| {
