@@ -7,6 +7,7 @@ use contracts::reservations::{
     RoomWarning, SetCalendar, SetCondition, SwapRooms, SwappedStay, Undo,
 };
 use domain::{Date, RoomId, StayDates};
+use proptest::prelude::*;
 use protocol::Principal;
 
 use crate::change_stay::change;
@@ -167,6 +168,19 @@ fn a_stay_that_fits_no_vacancy_moves_another() {
 }
 
 #[test]
+fn a_long_stay_that_changes_places_with_two_short_ones_takes_all_its_nights() {
+    let (bench, rooms) = with_rooms();
+    let [first, short, shorter, long] =
+        [("2026-11-24", 1), ("2026-11-25", 2), ("2026-11-27", 1), ("2026-11-26", 5)]
+            .map(|(from, count)| book(&bench, nights(from, count)));
+    assign(&bench, &first, rooms[1], None).unwrap();
+    let placed = || [&short, &shorter, &long].map(|booked| rooms_of(&bench, &rooms, booked));
+    assert_eq!(placed(), [vec![0; 2], vec![0], vec![1; 5]]);
+    book(&bench, nights("2026-11-24", 2));
+    assert_eq!(placed(), [vec![1; 2], vec![1], vec![0; 5]]);
+}
+
+#[test]
 fn a_no_show_that_is_undone_gets_a_free_room() {
     let (bench, rooms) = with_rooms();
     let late = book(&bench, nights("2026-11-24", 1));
@@ -296,4 +310,33 @@ fn a_check_out_is_undone_only_if_the_room_can_be_given_back() {
     leave();
     assign(&bench, &next, rooms[0], None).unwrap();
     assert_eq!(undo(), Err(Refusal::RoomTaken { night: date("2026-11-25") }));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(16))]
+
+    /// Short and long stays crowd two rooms, so that many of them change places. Refused steps must change nothing either.
+    #[test]
+    fn rooms_stay_consistent_in_a_crowded_house(
+        steps in prop::collection::vec((0..10, 0..14, prop::sample::select(&[1, 1, 1, 2, 2, 6]), any::<[prop::sample::Index; 2]>()), 30),
+    ) {
+        let (bench, rooms) = with_rooms();
+        let first = date("2026-11-24");
+        let mut booked = vec![book(&bench, nights("2026-11-24", 1))];
+        for (action, day, count, [one, other]) in steps {
+            let [one, other] = [one, other].map(|index| index.get(&booked).clone());
+            let stay = nights(&first.plus_days(day).to_string(), count);
+            let room = rooms[day as usize % 2];
+            match action {
+                0 => drop(cancel(&bench, &clerk(), one.id)),
+                1 => drop(assign(&bench, &one, room, None)),
+                2 => drop(swap(&bench, [(&one, 1, rooms[0]), (&other, 1, rooms[1])])),
+                _ if stay.nights().all(|night| taken(&bench, hotel().room_types[0].id, night) < 2) => {
+                    booked.push(book(&bench, stay));
+                }
+                _ => {}
+            }
+            prop_assert_eq!(bench.violations(), [] as [String; 0]);
+        }
+    }
 }

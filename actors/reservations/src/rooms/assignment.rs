@@ -195,20 +195,31 @@ pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row: Row, room: Option<
 }
 
 /// [`move_to`], but leaves the chart's change of the `saved` reservation to [`write()`].
-fn place(
+fn place(turn: &mut Turn<'_, Reservations>, row: Row, room: Option<RoomId>, saved: Option<ReservationId>) {
+    place_all(turn, &[(row, room)], saved);
+}
+
+/// Stores all moves before it recounts any room. Until the last move, a room may have two stays on one night, and
+/// [`segments::in_room`] would miss one of them.
+fn place_all(
     turn: &mut Turn<'_, Reservations>,
-    row @ ((.., id, _), _): Row,
-    room: Option<RoomId>,
+    moves: &[(Row, Option<RoomId>)],
     saved: Option<ReservationId>,
 ) {
-    let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
-    let mut reservation = before.clone();
-    segments::set_room(&mut reservation, row, room);
-    turn.put(&RESERVATIONS, &id, &reservation);
-    if Some(id) != saved {
-        chart_changes::reservation_changed(turn, Some(&before), &reservation);
+    let mut changed = Vec::new();
+    for &(row @ ((.., id, _), _), room) in moves {
+        let Some(before) = turn.get(&RESERVATIONS, &id) else { continue };
+        let mut reservation = before.clone();
+        segments::set_room(&mut reservation, row, room);
+        turn.put(&RESERVATIONS, &id, &reservation);
+        if Some(id) != saved {
+            chart_changes::reservation_changed(turn, Some(&before), &reservation);
+        }
+        changed.push((reservation.hotel, [row, (row.0, Segment { room, ..row.1 })]));
     }
-    closures::follow(turn, reservation.hotel, &[row, (row.0, Segment { room, ..row.1 })]);
+    for (hotel, rows) in changed {
+        closures::follow(turn, hotel, &rows);
+    }
 }
 
 /// Assigns rooms to unassigned stays around the nights of these rows. `saved` is a reservation that already
@@ -303,15 +314,14 @@ fn rearrange(
             .binary_search_by_key(key, |(other, _)| *other)
             .is_ok_and(|index| board.place(layout::block(&rows, index)))
     });
-    let mut moved = Vec::new();
+    let mut moves = Vec::new();
     for (lane, room) in board.lanes.iter().zip(&rooms) {
         let stays = lane.blocks().filter_map(|block| block.movable).map(|index| rows[index]);
-        for row in stays.filter(|(_, segment)| segment.room != Some(room.id)) {
-            place(turn, row, Some(room.id), saved);
-            moved.push(row);
-        }
+        let room = Some(room.id);
+        moves.extend(stays.filter(|(_, segment)| segment.room != room).map(|row| (row, room)));
     }
-    moved
+    place_all(turn, &moves, saved);
+    moves.into_iter().map(|(row, _)| row).collect()
 }
 
 /// Assigns stays of one room type to the closed rooms for which `claim` holds, and returns whether any were
