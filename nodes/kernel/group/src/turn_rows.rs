@@ -229,8 +229,11 @@ impl<'a> TurnRows<'a> {
         let mut stored = Rows::new(source, prefix, after, false);
         let mut recent = recent.into_iter().peekable();
         let mut kept = 0;
+        // Stored rows that this batch has removed. A queue that is read one row at a time may begin with thousands, and each
+        // chunk is a seek in the store, so chunks grow with their number.
+        let mut removed = 0;
         while kept < limit {
-            stored.expect(limit - kept);
+            stored.expect((limit - kept).max(removed));
             let written_first = match (stored.peek(), recent.peek()) {
                 (None, None) => break,
                 (Some(stored), Some((written, _))) => *written <= stored,
@@ -241,6 +244,7 @@ impl<'a> TurnRows<'a> {
                 let (key, value) = recent.next().expect("peeked");
                 if stored.peek() == Some(key) {
                     stored.next();
+                    removed += usize::from(value.is_none());
                 }
                 if let Some(value) = value {
                     kept = keep(key, value);

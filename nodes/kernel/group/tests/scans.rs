@@ -41,6 +41,7 @@ impl Service for Numbers {
 struct Observed {
     rows: Memory,
     fetched: AtomicUsize,
+    scans: AtomicUsize,
     during_next_scan: Mutex<Option<Box<dyn FnOnce() + Send>>>,
 }
 
@@ -73,6 +74,7 @@ impl State for Observed {
         block.into_iter().for_each(|block| block());
         let rows = self.rows.scan(from, to, limit, reverse)?;
         self.fetched.fetch_add(rows.len(), Relaxed);
+        self.scans.fetch_add(1, Relaxed);
         Ok(rows)
     }
     fn commit(&self, batch: Batch) -> Result<(), Fault> {
@@ -96,11 +98,14 @@ fn open() -> (Arc<Observed>, Arc<Engine<Numbers>>) {
     (state.clone(), Arc::new(Engine::open(Numbers, state, Box::new(|_| {})).unwrap()))
 }
 
-fn remove_first(engine: &Engine<Numbers>, count: u64) {
+fn removal(count: u64) -> Vec<u8> {
     let stamp = Stamp { now: Timestamp(1), entropy: 0 };
     let head = CommandHead { id: count.into(), digest: 0, caller: Principal::default(), stamp };
-    let payload = &codec::encode(&Entry::Command(head, count));
-    engine.apply(&[LogEntry { index: count, payload, awaited: false }], Vec::new()).unwrap();
+    codec::encode(&Entry::Command(head, count))
+}
+
+fn remove_first(engine: &Engine<Numbers>, count: u64) {
+    engine.apply(&[LogEntry { index: count, payload: &removal(count), awaited: false }], Vec::new()).unwrap();
 }
 
 fn total(engine: &Engine<Numbers>) -> Result<u64, Halt> {
@@ -142,6 +147,18 @@ fn a_turn_fetches_no_more_rows_than_its_limit() {
         remove_first(&engine, count);
         assert_eq!(state.fetched.swap(0, Relaxed) as u64, count);
     }
+}
+
+#[test]
+fn a_turn_passes_the_rows_that_its_batch_has_removed_in_chunks() {
+    let (state, engine) = open();
+    let payloads = [removal(900), removal(1)];
+    let entries: Vec<_> =
+        (1..).zip(&payloads).map(|(index, payload)| LogEntry { index, payload, awaited: false }).collect();
+    engine.apply(&entries, Vec::new()).unwrap();
+    let scans = state.scans.load(Relaxed);
+    assert!(scans < 30, "{scans} scans of the store");
+    assert_eq!(total(&engine).unwrap(), (901..1000).sum::<u64>());
 }
 
 #[test]
