@@ -1,6 +1,7 @@
 // The pause that clients see when a leader is killed, and the time for a move. There is one shard, so that no other hides the pause.
 import { figure, inTurns, prepare } from "../support/figures.mjs";
 import { createHotels, offers, partner } from "../support/hotels.mjs";
+import { CONNECTIONS_MAX } from "../support/http.mjs";
 import { size } from "../support/options.mjs";
 import { profiled } from "../support/profile.mjs";
 import { ONE_SHARD, serve } from "../support/server.mjs";
@@ -21,8 +22,9 @@ async function underLoad({ server, sealed }, disrupt) {
   await server.untilWhole();
   const group = (await server.status()).groups.find(({ group }) => group === GROUP);
   const edges = server.nodes.filter((node) => node !== group.leader).map(server.edge), next = (index) => hold(cycle(edges, index));
-  // Opens connections, and wakes hibernating groups.
-  await inParallel(size(96, 3), 24, next);
+  // Opens all connections, and wakes hibernating groups.
+  await Promise.all(list(edges.length * size(CONNECTIONS_MAX, 1), next));
+  await server.untilDelivered();
   return pacedDuring(sleep(500).then(() => disrupt(group)), PER_SECOND, next);
 }
 

@@ -6,12 +6,17 @@ import { writeFileSync } from "node:fs";
 import { request as plainRequest } from "node:http";
 import { Agent, request } from "node:https";
 import { join } from "node:path";
+import { createSecureContext } from "node:tls";
 import { gunzipSync } from "node:zlib";
 import { ROOT, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 import { PEM } from "./tls.mjs";
 
-const newAgent = (localAddress) => new Agent({ keepAlive: true, timeout: 30_000, localAddress, ca: PEM });
+// For each server. Without a limit, a pause makes an open loop begin a handshake for each request, and this process never catches up.
+export const CONNECTIONS_MAX = 200;
+// Shared, because each connection would otherwise create its own.
+const secureContext = createSecureContext({ ca: PEM });
+const newAgent = (localAddress) => new Agent({ keepAlive: true, maxSockets: CONNECTIONS_MAX, timeout: 30_000, localAddress, secureContext });
 const sharedAgent = newAgent();
 
 // The body is decompressed when it is read, so that this is not timed.
