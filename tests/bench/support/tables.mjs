@@ -65,7 +65,7 @@ export function writePart(name, result, { date, commit, machine }) {
   if (forSizing.length) fill("docs/operations.md", "sizing", () => `${table({ figures: forSizing, columns })}\n\n${origin}`);
 
   for (const figure of figures.filter(({ headline }) => headline)) {
-    const { result, compared, goal } = cellsOf(figure), row = line([figure.headline, result, compared, goal, commit]);
+    const { result, goal } = cellsOf(figure), row = line([figure.headline, result, goal, commit]);
     fill("README.md", "headlines", (content) => {
       const lines = content.split("\n"), index = lines.findIndex((text) => text.startsWith(`| ${figure.headline} |`));
       return (index < 0 ? [...lines, row] : lines.with(index, row)).join("\n");
