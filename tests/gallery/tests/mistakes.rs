@@ -67,6 +67,20 @@ async fn a_wrong_payment_is_voided_and_an_excess_is_paid_out() {
 }
 
 #[tokio::test]
+async fn a_credit_is_paid_out_at_once_if_any_payment_covers_it() {
+    let site = Site::start().await;
+    let (_, mut browser, booking, _) = dinner(&site).await;
+    let pay = "/payments?payer=guest-2";
+    let mut page = open(&mut browser, &format!("{booking}?payer=guest-2")).await;
+    for (method, amount) in [("bank_transfer", "880"), ("cash", "12")] {
+        page = submit(&mut browser, &page.body, pay, &[("method", method), ("amount", amount)]).await;
+        // Staff confirms the excess.
+        page = submit(&mut browser, &page.body, pay, &[]).await;
+    }
+    assert!(page.has("Pay out €792.00"), "{}", page.body);
+}
+
+#[tokio::test]
 async fn a_write_off_a_discount_and_a_split_are_taken_back() {
     let site = Site::start().await;
     let (party, mut browser, booking, line) = dinner(&site).await;

@@ -65,8 +65,10 @@ pub(super) fn form(bill: &Bill<'_>, payment: &Payment, left: i64) -> FormView {
 /// The payer's credit that only staff can return. It goes against the latest payment, as far as that reaches.
 pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
     let (payer, credit) = bill.reservation.payouts().find(|(payer, _)| *payer == bill.tab.payer)?;
-    let mut payments = bill.reservation.accepted_payments();
-    let payment = payments.rfind(|one| one.payer == payer && !one.is_at_bank() && one.left() > 0)?;
+    let payments = bill.reservation.accepted_payments();
+    let payments = payments.filter(|one| one.payer == payer && !one.is_at_bank() && one.left() > 0);
+    // A refund belongs to one payment: the latest of those that cover the most.
+    let payment = payments.max_by_key(|one| credit.min(one.left()))?;
     let amount = credit.min(payment.left());
     let method = payment.method.unwrap_or(HotelMethod::BankTransfer);
     let form = refund_of(bill, payment.id, amount, Some(method)).view_for("payout");
