@@ -240,7 +240,7 @@ async fn restore_in_place(arguments: &Arguments) -> anyhow::Result<()> {
         tokio::task::block_in_place(|| stopped.replace(&fetched.source, source.key_file.path(), &progress))?;
     drop(stopped);
     println!(
-        "The backup is restored. The old store is in {}: check the disk, and then delete it.",
+        "The backup is restored. The old store is in {}: delete it when all is well. If it was damaged, check the disk.",
         kept.display()
     );
     print_lost_period(fetched.source.point);
@@ -249,7 +249,25 @@ async fn restore_in_place(arguments: &Arguments) -> anyhow::Result<()> {
     } else {
         println!("Updates of portals, backups, emails and payments are paused until it takes over.");
     }
+    if let Some(recovery) = &source.recovery {
+        offer_settings(arguments, recovery)?;
+    }
     println!("Start it with `{start}`.");
+    Ok(())
+}
+
+/// Recovers the original's settings, unless the installation has them. A new machine that was started by mistake has only a store.
+fn offer_settings(arguments: &Arguments, recovery: &RecoveryFile) -> anyhow::Result<()> {
+    let own = arguments.installation().config_of_nodes();
+    if own.as_ref().and_then(|own| std::fs::read_to_string(own).ok()) == recovery.settings {
+        return Ok(());
+    }
+    if let Some(file) = recovered_settings(arguments, recovery)?.filter(|file| Some(file) != own.as_ref()) {
+        println!(
+            "This server's settings differ from those of the recovery file, and it does not read {}: copy what you need from there.",
+            file.display()
+        );
+    }
     Ok(())
 }
 

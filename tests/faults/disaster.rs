@@ -199,4 +199,13 @@ async fn a_restore_serves_with_the_settings_of_the_recovery_file_or_of_a_named_o
         let restore = ["restore", "--recovery", "recovery.json", "--take-over", "--serve", "--data", data];
         server.start_with(&[&restore, more].concat()).await;
     }
+
+    // A new machine that was started by mistake has a store, but not the settings.
+    server.kill();
+    let recovery = serde_json::json!({"note": "", "cluster_key": key, "backups": {"target": folder.path()}, "http": "127.0.0.1:1", "nodes": 0, "settings": SETTINGS});
+    std::fs::write(server.path().join("recovery.json"), recovery.to_string()).unwrap();
+    let said =
+        server.auberge(&["restore", "--recovery", "recovery.json", "--in-place", "--data", "named"]).done();
+    assert!(said.contains("named/recovered.toml"), "{said}");
+    assert_eq!(std::fs::read_to_string(server.path().join("named/recovered.toml")).unwrap(), SETTINGS);
 }

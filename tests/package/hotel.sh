@@ -112,6 +112,17 @@ book Annecy
 eventually has_backup_after "$(date --utc --date '+1 second' +%Y%m%dT%H%M%S)"
 on_machine 'auberge check'
 
+step "Lose the disk again, and start the new machine by mistake"
+destroy
+install_package
+cp "$work/auberge-recovery.json" "$machine/root"
+guide start
+eventually guide link
+guide restore-in-place
+eventually is_ready
+grep -q '^directory = "https://localhost' "$machine/etc/auberge/cluster.toml" || fail "the settings were not restored"
+expect "the last booking" "$(status_of "$reservation")" confirmed
+
 step "Remove the package"
 on_machine 'apt-get purge --yes auberge >/dev/null; ! systemctl is-active auberge'
 [ -e "$machine/var/lib/auberge/cluster.key" ] || fail "the data was removed"

@@ -29,8 +29,11 @@ pub(super) fn examine(bad_groups: &BTreeMap<String, String>, data: &Path) -> Out
         failed(findings.join("; "), Remedies::of(data).all(bad_groups).unwrap_or_else(status))
     } else if let Some(kept) = kept {
         warning(
-            format!("a damaged part was set back or replaced, and its old files are in {}", kept.display()),
-            "check the disk, then delete that folder: erasures do not reach it",
+            format!(
+                "a group or the store was set back or replaced, and its old files are in {}",
+                kept.display()
+            ),
+            "delete that folder, because erasures do not reach it; after damage, check the disk",
         )
     } else {
         ok("none is stopped or damaged")
