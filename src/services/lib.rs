@@ -18,6 +18,8 @@
 
 #[cfg(feature = "ui")]
 mod documents;
+#[cfg(feature = "ui")]
+mod lost_guests;
 pub mod reconciler;
 mod stored;
 
@@ -302,6 +304,11 @@ pub fn site(
             publishable_key: apis.publishable_key.clone(),
         },
         key_vault: Arc::new(apis.bank_client()?),
+        lost_guests: Arc::new(lost_guests::GuestsAtBank {
+            client: client.clone(),
+            credentials: Arc::clone(credentials),
+            bank: apis.bank_client()?,
+        }),
         documents: Arc::new(ReservationDocuments {
             client: client.clone(),
             credentials: Arc::clone(credentials),

@@ -1,10 +1,25 @@
 //! Fetches the stay and guest details for a finding, which stores neither.
 
 use contracts::payments::{FindingDetails, GetAccountSecrets};
-use contracts::reservations::{GetReceiptDetails, Refusal};
+use contracts::reservations::{GetReceiptDetails, Guest, Refusal};
 use group::{Call, Client, Failure};
 
 use crate::bank::{Bank, BankError, Booking};
+
+/// The guest of a finding and their language, as far as they are known. `own` is a call made as this service.
+///
+/// # Errors
+/// If a source is currently unavailable.
+pub async fn affected_guest(
+    client: &Client,
+    own: &Call,
+    bank: &Bank,
+    details: &FindingDetails,
+) -> Result<Option<(Guest, String)>, String> {
+    let found = booking(client, own, Some(bank), details).await?;
+    Ok(found
+        .map(|one| (Guest { name: one.guest_name, email: one.guest_email, phone: None }, one.guest_language)))
+}
 
 /// The booking from the most up-to-date source that has it: the reservation, the payment, or the bank. `own`
 /// is a call made as this service.

@@ -55,6 +55,7 @@ mod retrieve;
 mod shards;
 mod state;
 
+pub use affected_booking::affected_guest;
 pub use bank::{
     API_VERSION, Bank, BankRequest, BankResponse, BankSettings, BankSignals, KeyRejection, Signature,
     Transport, WEBHOOK_EVENTS, WebhookSecret, read_event,

@@ -30,7 +30,7 @@ mod site;
 mod state;
 
 pub use desk::problems::problem_mail;
-pub use kit::dependencies::{Bank, Dependencies, Documents, File, Site};
+pub use kit::dependencies::{Bank, Dependencies, Documents, File, LostGuests, Site};
 pub use kit::operator_texts::{Article, OperatorText, OperatorTexts};
 pub use kit::session_user;
 pub use service::{Effect, ForgetBooking, Ui, opened_bookings_are_bounded};

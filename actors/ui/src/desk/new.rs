@@ -135,12 +135,16 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let linked = fields.one::<RoomId, _>("linked_room").or(fields.one::<RoomId, _>("room"));
     let room = desk.room(&context, linked).await?;
     let room = room.as_ref();
+    let lost = fields.one::<ReservationId, ReservationId>("replaces");
     if !context.is_posted() {
         add_defaults(&mut fields, &desk, room.map(|room| room.room_type));
         let of_hotel = desk.hotel.language.as_deref().and_then(Language::of_tag);
         form.fill("/language", of_hotel.unwrap_or(locale.language).code());
         form.fill("/room", fields.one::<RoomId, _>("room").map(|id| id.to_string()).unwrap_or_default());
         super::enquiries::fill(&context, &desk, &mut form, &mut fields).await?;
+        if let Some(lost) = lost {
+            super::findings::fill_guest(&context, &desk, &mut form, lost).await;
+        }
     }
     let is_submitted = form.submitted(&context, &fields)?.is_some();
     let returning = returning::read(&context, &desk, &mut form, &fields).await?;
@@ -154,7 +158,6 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let companies = super::companies::choices(&context, &desk, None).await?;
     let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
     let is_of_portal = portal.value.portal.is_some();
-    let lost = fields.one::<ReservationId, ReservationId>("replaces");
     let includes_sold_out = is_of_portal || lost.is_some();
     let request = request.map(|request| GetOffers { includes_sold_out, ..request });
     let seal = &context.site.dependencies.offers;

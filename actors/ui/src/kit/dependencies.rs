@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use contracts::reservations::BookingLink;
+use contracts::payments::FindingDetails;
+use contracts::reservations::{BookingLink, Guest};
 use domain::ReservationId;
 use edge::csrf::Csrf;
 use futures::future::BoxFuture;
@@ -47,6 +48,8 @@ pub struct Dependencies {
     pub bank: Bank,
     /// Tries and seals the keys of hotels' own Stripe accounts.
     pub key_vault: Arc<dyn use_cases::stripe_account::KeyVault>,
+    /// Finds the guests of lost bookings.
+    pub lost_guests: Arc<dyn LostGuests>,
     /// Creates documents.
     pub documents: Arc<dyn Documents>,
     /// Limits failed sign-ins and requests for mails; shared with the APIs.
@@ -85,6 +88,12 @@ pub struct File {
     pub name: String,
     /// The content.
     pub bytes: Vec<u8>,
+}
+
+/// Finds the guest of a lost booking, whom only the bank may know.
+pub trait LostGuests: Send + Sync + 'static {
+    /// The guest and their language. `None` if they are unknown, or the bank does not answer.
+    fn guest<'a>(&'a self, finding: &'a FindingDetails) -> BoxFuture<'a, Option<(Guest, String)>>;
 }
 
 /// Creates the documents of a reservation, as a caller who may see the reservation.
