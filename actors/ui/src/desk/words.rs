@@ -179,11 +179,13 @@ pub(super) fn portal_of(source: &Source) -> Option<&str> {
 }
 
 pub(super) fn source(locale: Locale, source: &Source) -> String {
-    match source {
-        Source::Website => text!(locale, "desk-source-website"),
-        Source::FrontDesk => text!(locale, "desk-source-front-desk"),
-        Source::Partner => text!(locale, "desk-source-partner"),
-        Source::Import { name: None, .. } => text!(locale, "desk-source-import"),
-        Source::Import { .. } | Source::Channel { .. } => portal(source.name()).to_owned(),
+    // An import can name one of our own sources.
+    match (source, source.name()) {
+        (Source::Channel { .. }, name) => portal(name).to_owned(),
+        (_, "website") => text!(locale, "desk-source-website"),
+        (_, "front_desk") => text!(locale, "desk-source-front-desk"),
+        (_, "partner") => text!(locale, "desk-source-partner"),
+        (_, "import") => text!(locale, "desk-source-import"),
+        (_, name) => portal(name).to_owned(),
     }
 }
