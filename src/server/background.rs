@@ -60,6 +60,16 @@ impl Server {
         *self.background.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
     }
 
+    /// Ships the changes since the last backup, if its target would outlive the data directory. For a single server that takes no more
+    /// requests: in a cluster, the other nodes may be stopping too, and their groups would be left out.
+    pub async fn ship_last_changes(&self) {
+        if self.settings.backups.are_outside(&self.data.path) && !self.last_round.run().await {
+            tracing::warn!(
+                "the last changes are not in the backups: start this server again before you give up its disk"
+            );
+        }
+    }
+
     pub(crate) fn stop_background(&self) {
         if let Some(task) = self.background.lock().unwrap_or_else(PoisonError::into_inner).take() {
             task.abort();

@@ -127,6 +127,7 @@ pub struct Server {
     observer: Arc<cluster_api::Observer>,
     /// See [`Server::start_background`].
     background: Mutex<Option<JoinHandle<()>>>,
+    last_round: Arc<backups::last_round::LastRound>,
     _clock: clock::Watch,
 }
 
@@ -319,6 +320,7 @@ impl Server {
             instance: Arc::new(instance),
             observer: Arc::default(),
             background: Mutex::default(),
+            last_round: Arc::default(),
         })
     }
 

@@ -70,6 +70,34 @@ pub async fn status_of(server: &TestServer, booking: &Value) -> u16 {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_server_that_is_stopped_ships_its_last_changes_or_warns() {
+    let Some(mut bucket) = S3Server::open().await else { return };
+    let rarely = ("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10m".to_owned());
+    let mut server =
+        TestServer::plan().variables(bucket.variables().into_iter().chain([rarely])).open().await;
+    let has_backup = async |server: &TestServer| {
+        let admin = server.admin().await;
+        eventually("a backup", || async {
+            admin.get("/v1/cluster").await.json()["backup"]["good_until"].is_string().then_some(())
+        })
+        .await;
+    };
+    has_backup(&server).await;
+    let booking = book(&server, "last@guest.example").await;
+    let (log, warning) = (server.stop_with_log(), "the last changes are not in the backups");
+    assert!(!log.contains(warning), "{log}");
+    let (_, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+    assert_eq!(status_of(&copy, &booking).await, 200);
+
+    server.start().await;
+    has_backup(&server).await;
+    bucket.kill();
+    book(&server, "unshipped@guest.example").await;
+    let log = server.stop_with_log();
+    assert!(log.contains(warning), "{log}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bookings_go_on_while_the_bucket_is_away_slow_or_full() {
     let Some(mut bucket) = S3Server::open().await else { return };
     let server = TestServer::plan().variables(bucket.variables()).open().await;

@@ -139,6 +139,9 @@ async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> a
     drop(health_checks);
     let socket = matches!(ending, Ending::Restart).then_some(socket);
     let served = serving.stop().await;
+    if matches!(ending, Ending::Stopped) {
+        server.ship_last_changes().await;
+    }
     server.stop().await;
     served.context("serving")?;
     match ending {

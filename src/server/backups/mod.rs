@@ -23,6 +23,7 @@ mod checksums;
 mod drill;
 pub(crate) mod epochs;
 pub mod fetch;
+pub(crate) mod last_round;
 pub mod recovery_file;
 pub(crate) mod schedule;
 mod shipper;

@@ -10,6 +10,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::drill;
+use super::last_round::{LastRound, Progress};
 use super::recovery_file::RecoveryFile;
 use super::shipper::Shipper;
 use crate::instance::Instance;
@@ -52,6 +53,7 @@ struct Schedule {
     instance: Arc<Instance>,
     settings: Settings,
     backups: Backups,
+    last_round: Arc<LastRound>,
 }
 
 /// Never returns, unless backups are turned off.
@@ -62,6 +64,7 @@ pub(crate) fn run(server: &Server) -> impl Future<Output = ()> + use<> {
         instance: Arc::clone(&server.instance),
         settings: server.settings.clone(),
         backups: server.settings.backups.or_folder_in(&server.data.path),
+        last_round: Arc::clone(&server.last_round),
     };
     async move {
         if !schedule.backups.enabled {
@@ -69,6 +72,7 @@ pub(crate) fn run(server: &Server) -> impl Future<Output = ()> + use<> {
         }
         loop {
             let served = schedule.serve().await;
+            schedule.last_round.progress.send_replace(None);
             schedule.node.report_health(
                 HealthCheck::Backup,
                 served.map_err(|error| schedule.advice(&format!("{error:#}"))),
@@ -107,8 +111,9 @@ impl Schedule {
         let since = Timestamp::wall_clock();
         let every = self.backups.ship_every.0;
         let mut last_shipped = Instant::now();
+        self.last_round.progress.send_replace(Some(Progress::default()));
         while self.is_in_charge() {
-            let begun = Instant::now();
+            let (begun, begun_at) = (Instant::now(), Timestamp::wall_clock());
             let doubted_at = history.doubted_at;
             history = self.sealed.get(HISTORY).await.map_or(history, |(_, stored)| stored);
             if history.doubted_at != doubted_at {
@@ -121,6 +126,10 @@ impl Schedule {
             let failure = shipped.as_ref().err().map(|error| format!("{error:#}"));
             failure.iter().for_each(|why| tracing::warn!(why, "changes were not shipped"));
             self.report(&shipper, &history, failure.filter(|_| Instant::now() >= late_at));
+            self.last_round.progress.send_replace(Some(Progress {
+                good_until: shipper.coverage.map(|coverage| coverage.good_until).unwrap_or_default(),
+                failed_at: shipped.is_err().then_some(begun_at),
+            }));
             if drills.is_empty()
                 && shipper.coverage.is_some()
                 && shipped.is_ok()
@@ -131,6 +140,7 @@ impl Schedule {
             tokio::select! {
                 () = tokio::time::sleep_until(begun + if shipped.is_ok() { every } else { every.min(RETRY) }) => {}
                 () = shipper.has_news() => {}
+                () = self.last_round.wanted.notified() => {}
                 Some(_) = drills.join_next() => {}
             }
         }

@@ -232,10 +232,20 @@ impl TestServer {
     /// # Panics
     /// When the process does not exit, or exits with an error.
     pub fn stop(&mut self) {
-        if let Some(mut process) = self.process.take() {
-            let status = process.terminate();
-            assert!(status.success(), "stopping: {status}: {}", process.log());
+        if self.process.is_some() {
+            self.stop_with_log();
         }
+    }
+
+    /// Like [`Self::stop`], and returns the log.
+    ///
+    /// # Panics
+    /// Also when no server runs.
+    pub fn stop_with_log(&mut self) -> String {
+        let mut process = self.process.take().expect("a running server");
+        let status = process.terminate();
+        assert!(status.success(), "stopping: {status}: {}", process.log());
+        process.log()
     }
 
     /// Waits until the server ends by itself. Returns its exit code and its log.
