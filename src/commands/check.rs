@@ -140,8 +140,12 @@ fn check_stopped(installation: &Installation) -> anyhow::Result<CheckResult> {
     let scratch = Scratch::create()?;
     let mut all = CheckResult::default();
     for data in installation.nodes() {
-        let found = check_store(&data, Some(&scratch))?;
         let node = data.strip_prefix(&installation.data).unwrap_or(&data).display().to_string();
+        if !node.is_empty() && !data.join("groups").exists() {
+            all.not_checked.push(format!("{node}: it has no replica, which is usual for a new node"));
+            continue;
+        }
+        let found = check_store(&data, Some(&scratch))?;
         let of_node = |line: String| if node.is_empty() { line } else { format!("{node}: {line}") };
         all.violations.extend(found.violations.into_iter().map(of_node));
         all.not_checked.extend(found.not_checked.into_iter().map(of_node));

@@ -13,6 +13,7 @@ use tokio::sync::oneshot;
 use super::process::{self, Ending, Stop};
 use server::cluster_node::{self, ClusterNode, Options, RunningNode, not_ready_because};
 use server::settings;
+use server::{Server, trust};
 
 /// Run one node of a cluster. The [nodes.NAME] table in the settings specifies its addresses and its certificate.
 #[derive(Debug, Args)]
@@ -96,6 +97,10 @@ async fn report(node: &ClusterNode, begun: Instant) {
             match &reason {
                 Some(why) => println!("not serving: {why}"),
                 None => {
+                    let Server { client, credentials, data, dependencies, .. } = &node.server;
+                    let link =
+                        trust::set_up_link(client, &**credentials, &data.key, &dependencies.apis.public_url);
+                    link.await.iter().for_each(|link| println!("To become the administrator, open {link}"));
                     println!("Node {} is ready at {at}/ ({:.1} s)", own.name, begun.elapsed().as_secs_f64());
                 }
             }

@@ -25,6 +25,19 @@ async fn a_second_process_on_the_same_directory_is_refused() {
     assert!(refused.contains(&taken), "{refused}");
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_local_cluster_offers_the_set_up_again_and_is_checked_with_an_empty_node() {
+    let mut server = TestServer::plan().argument("--nodes=3").hotels(Vec::new()).open().await;
+    server.stop();
+    server.start().await;
+    server.anyone().get(&server.set_up_link().replace(&server.url, "")).await.expect(200);
+
+    server.stop();
+    fs::create_dir(server.data.join("n4")).unwrap();
+    let checked = server.auberge(&["check", "--data", &server.data.to_string_lossy()]);
+    assert_eq!(checked.code, Some(3), "{checked:?}");
+}
+
 #[tokio::test]
 async fn only_the_owner_may_look_into_the_directory() {
     let server = TestServer::open().await;

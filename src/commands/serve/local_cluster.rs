@@ -28,6 +28,8 @@ use server::{bank, data_dir};
 const NODES_MAX: Duration = Duration::from_secs(30);
 /// Maximum time to wait for all replicas of all groups.
 const REPLICAS_MAX: Duration = Duration::from_secs(60);
+/// Maximum time for a node that is ready to say so in its log.
+const REPORT_MAX: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A node's process.
@@ -81,7 +83,11 @@ pub async fn run(arguments: &Arguments, dir: &Path, settings: Settings, count: u
         wait_until_listening(&plan, &mut exits).await?;
         let initialised = initialise(&plan, arguments).await?;
         wait_for_replicas(&plan, &mut exits).await?;
-        announce(&plan, &settings, &running, initialised.as_ref(), begun);
+        let link = match initialised.as_ref().and_then(|response| response.set_up_link.clone()) {
+            Some(link) => Some(link),
+            None => set_up_link_of(&plan.nodes[0]).await,
+        };
+        banner(&plan, &settings, &running, initialised.as_ref(), begun).print(link.as_deref());
         anyhow::Ok(())
     };
     let stopping = stop.wait();
@@ -275,13 +281,27 @@ async fn is_complete(plan: &LocalCluster, server: &ApiClient) -> anyhow::Result<
     Ok(true)
 }
 
-fn announce(
+/// The link that a node has printed at this start, before it said that it is ready.
+async fn set_up_link_of(node: &LocalNode) -> Option<String> {
+    let begun = Instant::now();
+    while begun.elapsed() < REPORT_MAX {
+        let log = String::from_utf8_lossy(&std::fs::read(node.data.join("node.log")).ok()?).into_owned();
+        let of_start = log.rsplit(" listens at ").next()?;
+        if of_start.contains(" is ready at ") {
+            return of_start.split_whitespace().find(|word| word.contains("/setup?key=")).map(str::to_owned);
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    None
+}
+
+fn banner(
     plan: &LocalCluster,
     settings: &Settings,
     running: &[Running<'_>],
     initialised: Option<&InitResponse>,
     begun: Instant,
-) {
+) -> Banner {
     let first = &plan.nodes[0].data;
     let stored = token::ClusterKey::load(&first.join("cluster.key")).map(|key| stored::load(first, &key).1);
     let effective = settings.with_stored(&stored.unwrap_or_default());
@@ -298,7 +318,7 @@ fn announce(
         banner.add(&node.name, Some(format!("{}://{}/  pid {pid}", settings.http.scheme(), node.http)));
         banner.add("", Some(format!("to restart: {}", command(plan, node))));
     }
-    banner.print(initialised.and_then(|response| response.set_up_link.as_deref()));
+    banner
 }
 
 fn report_exit(plan: &LocalCluster, Exit { node, status, .. }: &Exit<'_>) {
