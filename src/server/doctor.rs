@@ -180,7 +180,8 @@ impl Patient {
         } else if self.is_paused {
             failed(
                 "this store was restored or copied: its emails, payments and backups are paused",
-                "stop the original, then run `auberge restore --take-over --running`, or start with --take-over",
+                "stop the original, see in `auberge backup list` that you need no newer backup, then run `auberge restore --take-over \
+                 --running`, or start with --take-over",
             )
         } else if let Some(why) = self.failing.get(&HealthCheck::Instance) {
             failed("this store does not act on the outside world", why)

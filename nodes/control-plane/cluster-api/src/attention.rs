@@ -23,7 +23,7 @@ pub fn problems(cluster: &ClusterResponse, replace_after_secs: Option<u32>) -> V
         cluster.groups.iter().filter(|group| group.effects_held).map(|group| group.group.as_str()).collect();
     if !held.is_empty() {
         found.push(Problem::new(ProblemKind::Held, format!(
-            "emails and payments of {} are held back, because the store is restored or copied: stop the original, then run `auberge restore --take-over --running`",
+            "emails and payments of {} are held back, because the store is restored or copied: stop the original, see in `auberge backup list` that you need no newer backup, then run `auberge restore --take-over --running`",
             held.join(", ")
         )));
     }
