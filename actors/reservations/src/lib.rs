@@ -253,6 +253,7 @@ impl Service for Reservations {
             }
             Timer::CreditInvoices(reservation) => invoices::automatic::credit_outdated(turn, reservation),
             Timer::AnnounceMoves(reservation, date) => events::stays::announce_moves(turn, reservation, date),
+            Timer::MailConfirmation(id) => booking::lost_booking::mail_confirmation(turn, id),
             Timer::EndLostPeriod => lost_period::end(turn),
             Timer::FollowBank(after) => books::restart::follow_bank(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),

@@ -29,6 +29,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::Collect(reservation)
         | Timer::AnnounceMoves(reservation, _)
         | Timer::CreditInvoices(reservation)
+        | Timer::MailConfirmation(reservation)
         | Timer::CancelTestBookings(reservation)
         | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),

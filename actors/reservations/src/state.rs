@@ -694,6 +694,8 @@ pub enum Timer {
     WatchEnquiries(HotelId),
     /// The business day has begun on which guests of the reservation were to move to another room.
     AnnounceMoves(ReservationId, Date),
+    /// A booking that replaces a lost one has had time to get its payments, so its confirmation can show them.
+    MailConfirmation(ReservationId),
 }
 
 /// See [`TAX_CHANGES`].

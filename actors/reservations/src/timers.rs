@@ -25,6 +25,7 @@ pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i
         | Timer::AskPortals(..)
         | Timer::FollowBank(_) => 1,
         Timer::WatchEnquiries(_) => crate::booking::sale::enquiries::WAKE_SECS,
+        Timer::MailConfirmation(_) => crate::booking::lost_booking::PAYMENTS_WAIT_SECS,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
         Timer::ExpireRegister(_) | Timer::Midnight(_) | Timer::MailEmergencyList(..) => DAY_SECS_MAX,

@@ -10,6 +10,7 @@ use contracts::reservations::{
 };
 use domain::{Money, PaymentId, ReservationId, RoomId};
 use protocol::Timestamp;
+use reservations::{Effect, Occasion, Recipient};
 
 use crate::book_for_guest::booking;
 use crate::common::*;
@@ -89,6 +90,23 @@ fn a_lost_booking_overbooks_and_the_one_that_replaces_it_gets_its_room() {
     let sent = bench.sent::<Payments>();
     let [payments::Command::BookedAgain(again)] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!((again.lost, again.reservation), (lost(), booked.id));
+}
+
+#[test]
+fn a_replacement_asks_for_no_deposit_and_its_confirmation_waits_for_the_lost_payments() {
+    let bench = open();
+    hold_lost(&bench, lost(), 1);
+    let mut request = BookForGuest { payment: DeskPayment::Deposit, ..at_the_desk(&bench, Some(lost())) };
+    request.guest.email = Some("ann@guest.example".to_owned());
+    bench.effects();
+    let booked = bench.call(&staff(hotel().id), request).unwrap();
+    assert_eq!((booked.status(), booked.deposit_due()), (Status::Confirmed, 0));
+
+    let mail = Effect::Mail { reservation: booked.id, occasion: Occasion::Confirmed, to: Recipient::Guest };
+    let confirmations = || bench.effects().iter().filter(|effect| **effect == mail).count();
+    assert_eq!(confirmations(), 0);
+    bench.advance_secs(30);
+    assert_eq!((confirmations(), bench.violations()), (1, Vec::new()));
 }
 
 #[test]

@@ -8,11 +8,14 @@ use contracts::reservations::{
 use domain::{Date, HotelId, ReservationId};
 use group::Turn;
 
-use super::find;
+use super::{find, save};
 use crate::folio::receipt;
 use crate::inventory::room_nights;
-use crate::state::{HOTELS, LOST_BOOKINGS, LostBooking, RECONCILED, ROOM_TYPES};
+use crate::state::{HOTELS, LOST_BOOKINGS, LostBooking, RECONCILED, ROOM_TYPES, Timer};
 use crate::{Reservations, clock, zone};
+
+/// The delay of a replacement's confirmation. Its payments usually arrive within a second.
+pub(crate) const PAYMENTS_WAIT_SECS: i64 = 30;
 
 /// Called after a loss of data.
 pub(crate) fn pause_sales(turn: &mut Turn<'_, Reservations>) {
@@ -79,6 +82,22 @@ pub(super) fn replace(turn: &mut Turn<'_, Reservations>, lost: ReservationId, ne
     let hotel = turn.get(&HOTELS, &new.hotel).expect("a reservation's hotel is never removed").hotel;
     let payable = receipt::of_folio(new, 0, None, &hotel);
     turn.emit(lost.0, BookedAgain { lost, reservation: new.id, payable });
+}
+
+/// A confirmation that left before the payments arrive would tell a guest who has paid that the total is due.
+pub(super) fn postpone_confirmation(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    turn.schedule(turn.now().plus_secs(PAYMENTS_WAIT_SECS), Timer::MailConfirmation(id));
+}
+
+/// See [`Timer::MailConfirmation`].
+pub(crate) fn mail_confirmation(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    let Some(before) = find(turn, id).filter(|found| found.status().takes_rooms()) else { return };
+    let mut reservation = before.clone();
+    super::mail_confirmation(turn, &mut reservation);
+    if reservation != before {
+        let now = clock::now(turn, reservation.hotel);
+        save(turn, reservation, now);
+    }
 }
 
 fn set(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: ReservationId, booked: Vec<BookedRooms>) {

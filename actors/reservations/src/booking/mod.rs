@@ -255,8 +255,18 @@ fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, s
     reservation.state = state;
 }
 
-/// Confirms a held reservation, and opens its folio. The caller saves it.
+/// Confirms a held reservation, opens its folio, and mails the confirmation. The caller saves it.
 fn confirm(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    checked: sale::unpaid::WithinLimits,
+    now: Timestamp,
+) {
+    confirm_without_mail(turn, reservation, checked, now);
+    mail_confirmation(turn, reservation);
+}
+
+fn confirm_without_mail(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     _: sale::unpaid::WithinLimits,
@@ -270,6 +280,9 @@ fn confirm(
     record(reservation, now, TimelineEvent::Confirmed);
     stay::invite_to_review::schedule(turn, reservation);
     register::schedule(turn, reservation);
+}
+
+fn mail_confirmation(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     // A portal has confirmed its own booking.
     if reservation.is_entered_by_hand() {
         return;

@@ -191,6 +191,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::CancelTestBookings(_)
             | Timer::CloseDemoHotels(_)
             | Timer::CreditInvoices(_)
+            | Timer::MailConfirmation(_)
             | Timer::EndLostPeriod
             | Timer::Reindex(_)
             | Timer::Retax(..)

@@ -69,6 +69,10 @@ pub(crate) fn book_for_guest(
         }
         (quote, payment) = (quote.without_compulsory_charges(), DeskPayment::AtHotel);
     }
+    // The guest may have paid the deposit for the lost booking.
+    if terms.replaces.is_some() && payment == DeskPayment::Deposit {
+        payment = DeskPayment::AtHotel;
+    }
     super::company::choose(turn, &mut quote, company, &mut payment, &mut terms)?;
     let is_held = payment == DeskPayment::Card || terms.option_until.is_some();
     if is_day_use && (quote.stay.length() > 1 || !quote.current_extras().is_empty() || is_held) {

@@ -9,7 +9,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::{deposit, hold, option, unpaid};
-use crate::booking::{confirm, record};
+use crate::booking::{confirm, confirm_without_mail, lost_booking, record};
 use crate::state::{BANK, HOTELS};
 use crate::{Reservations, clock, zone};
 
@@ -103,6 +103,11 @@ pub(super) fn conclude(
         if is_at_hotel(payment) {
             record(hold, now, TimelineEvent::PayAtHotel);
         }
-        confirm(turn, hold, checked, now);
+        if terms.replaces.is_some() {
+            confirm_without_mail(turn, hold, checked, now);
+            lost_booking::postpone_confirmation(turn, hold.id);
+        } else {
+            confirm(turn, hold, checked, now);
+        }
     }
 }

@@ -71,7 +71,7 @@ pub struct DeskTerms {
     /// from a message, and it can overbook. Only with [`DeskPayment::AtHotel`] or [`DeskPayment::Deposit`], and not for an option, a day use or a block.
     pub portal: Option<PortalEntry>,
     /// The lost booking that this one replaces. It gets the [held rooms](super::HoldLostRooms) and the payments, and restrictions do
-    /// not apply.
+    /// not apply. [`DeskPayment::Deposit`] counts as [`DeskPayment::AtHotel`].
     pub replaces: Option<domain::ReservationId>,
     /// The enquiry that this booking answers, usually as an option. It is deleted.
     pub enquiry: Option<domain::EnquiryId>,
