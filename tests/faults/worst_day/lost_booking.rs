@@ -1,7 +1,7 @@
 //! A paid booking that a restore has lost.
 
 use serde_json::{Value, json};
-use test_support::{Stay, eventually};
+use test_support::{Stay, TestServer, eventually};
 
 use crate::faults::shared_bank::SharedBank;
 use crate::faults::text;
@@ -11,6 +11,15 @@ const OWNER: &str = "owner@inn.example";
 
 #[tokio::test]
 async fn a_lost_booking_that_the_bank_knows_keeps_its_room_and_is_booked_again_with_its_money() {
+    lose_and_book_again(false).await;
+}
+
+#[tokio::test]
+async fn the_desk_books_a_lost_booking_again_for_its_guest_and_asks_for_no_money() {
+    lose_and_book_again(true).await;
+}
+
+async fn lose_and_book_again(is_at_desk: bool) {
     let bank = SharedBank::open().await;
     let mut original = bank.server().open().await;
     let (id, secret) =
@@ -46,28 +55,65 @@ async fn a_lost_booking_that_the_bank_knows_keeps_its_room_and_is_booked_again_w
     let finding = format!("/v1/findings/{}", text(&paid["id"]));
     assert_eq!(admin.get(&finding).await.expect(200).json()["held_rooms"][0]["check_in"], stay.check_in);
 
+    let booked = if is_at_desk {
+        let mut cookie = String::new();
+        let account = [("email", OWNER), ("password", &owner.password)];
+        submit(&restored, &mut cookie, ["/sign-in"; 2], &account).await;
+        book_at_desk(&restored, &cookie, &format!("/desk/{hotel}")).await
+    } else {
+        let path = format!("/v1/hotels/{hotel}/offers?{}&include_sold_out=true", stay.query());
+        let offers = admin.get(&path).await.expect(200).json();
+        let is_flexible = |offer: &&Value| offer["rate_plan_name"] == "Flexible";
+        let offer = &offers["items"].as_array().unwrap().iter().find(is_flexible).unwrap()["offer"];
+        let again =
+            json!({"offer": offer, "guest": {"name": "Ann Guest"}, "lost_reservation_id": lost["id"]});
+        admin.post(&format!("/v1/hotels/{hotel}/reservations"), &again).await.expect(201).json()["id"].take()
+    };
+    eventually("the end of the finding", || async {
+        (admin.get(&finding).await.json()["outcome"] == "confirmed").then_some(())
+    })
+    .await;
+    let payment = admin.get(&format!("/v1/payments/{}", text(&paid["id"]))).await.expect(200).json();
+    assert_eq!((&payment["reservation_id"], bank.count("payment_intents").await), (&booked, 1));
+    restored.assert_invariants().await;
+}
+
+/// Follows "Book again" on Today, first with a price that is too low. Returns the id of the new booking.
+async fn book_at_desk(server: &TestServer, cookie: &str, desk: &str) -> Value {
+    let open = async |path: &str| {
+        let page = server.anyone().get(path).header("cookie", cookie).await.expect(200).text();
+        page.replace("&#x2f;", "/").replace("&amp;", "&")
+    };
+    let today = open(desk).await;
+    let link = today.split('"').find(|part| part.contains("/new?replaces=")).expect("Book again");
+    let page = open(link).await;
+    let form = page.split("<form").find(|form| form.contains(r#"name="replaces""#)).unwrap();
     // Only the bank knows the guest.
-    let mut cookie = String::new();
-    submit(&restored, &mut cookie, ["/sign-in"; 2], &[("email", OWNER), ("password", &owner.password)]).await;
-    let form = format!("/desk/{hotel}/new?replaces={}", text(&lost["id"]));
-    let form = restored.anyone().get(&form).header("cookie", &cookie).await.expect(200).text();
     assert!(
         form.contains(r#"value="Łucja Żółć""#) && form.contains(r#"value="ann@guest.example""#),
         "{form}"
     );
     assert_eq!(form.matches(r#"name="payment""#).count(), 1, "no way to pay again is offered: {form}");
 
-    let path = format!("/v1/hotels/{hotel}/offers?{}&include_sold_out=true", stay.query());
-    let offers = admin.get(&path).await.expect(200).json();
-    let is_flexible = |offer: &&Value| offer["rate_plan_name"] == "Flexible";
-    let offer = &offers["items"].as_array().unwrap().iter().find(is_flexible).unwrap()["offer"];
-    let again = json!({"offer": offer, "guest": {"name": "Ann Guest"}, "lost_reservation_id": lost["id"]});
-    let booked = admin.post(&format!("/v1/hotels/{hotel}/reservations"), &again).await.expect(201).json();
-    eventually("the end of the finding", || async {
-        (admin.get(&finding).await.json()["outcome"] == "confirmed").then_some(())
-    })
-    .await;
-    let payment = admin.get(&format!("/v1/payments/{}", text(&paid["id"]))).await.expect(200).json();
-    assert_eq!((&payment["reservation_id"], bank.count("payment_intents").await), (&booked["id"], 1));
-    restored.assert_invariants().await;
+    let inputs = form.split("<input").skip(1).filter_map(|input| input.split('>').next());
+    let is_sent =
+        |tag: &&str| tag.contains(" checked") || !(tag.contains("\"radio\"") || tag.contains("\"checkbox\""));
+    let attribute = |tag: &'_ str, name| Some(tag.split_once(name)?.1.split('"').next()?.to_owned());
+    let filled: Vec<_> = inputs
+        .filter(is_sent)
+        .filter_map(|tag| attribute(tag, " name=\"").zip(attribute(tag, " value=\"")))
+        .collect();
+    let book = async |price| {
+        let mut fields = vec![("language", "en"), ("agreed_price", price)];
+        fields.extend(filled.iter().map(|(name, value)| (name.as_str(), value.as_str())));
+        let request = server.anyone().form(&format!("{desk}/new"), &fields);
+        request.header("origin", &server.url).header("cookie", cookie).await
+    };
+    let refused = book("1").await.text();
+    assert!(refused.contains("was not booked") && refused.contains("Book for at least that"), "{refused}");
+
+    let booked = book("").await.expect(303);
+    let page = open(booked.header("location")).await;
+    assert!(!page.contains("Balance due"), "{page}");
+    booked.header("location").rsplit('/').next().into()
 }

@@ -2,19 +2,17 @@
 
 use contracts::payment_input::FindingResolve;
 use contracts::payments::{
-    BookedRooms, FindingDetails, FindingKind, ListHotelFindings, RequestRefund, ResolveFinding, rooms_text,
+    BookedRooms, FindingDetails, FindingKind, RequestRefund, ResolveFinding, rooms_text,
 };
 use contracts::reservations::BookingNumber;
 use contracts::scope;
-use domain::{PaymentId, ReservationId};
+use domain::PaymentId;
 use input::Input;
-use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::Desk;
 use super::outcome;
-use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, PageContext, PageError, format, text};
 
 #[derive(Serialize)]
@@ -76,23 +74,6 @@ pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails)
         text: text!(locale, key),
         intent: details.intent.clone(),
         can_be_refunded: is_lost && details.captured.is_some_and(|sum| sum.amount > details.refunded),
-    }
-}
-
-/// Fills an empty new booking with the guest of the lost booking that it replaces. Staff can type what is not found.
-pub(super) async fn fill_guest(
-    context: &PageContext,
-    desk: &Desk,
-    form: &mut FormState,
-    lost: ReservationId,
-) {
-    let open = context.client().call(&desk.call, ListHotelFindings { hotel: desk.hotel.id }).await;
-    let Some(details) = open.iter().flatten().find(|one| one.finding.reservation == lost) else { return };
-    let Some((guest, language)) = context.site.dependencies.lost_guests.guest(details).await else { return };
-    form.fill("/name", guest.name);
-    form.fill("/email", guest.email.unwrap_or_default());
-    if let Some(language) = Language::of_tag(&language) {
-        form.fill("/language", language.code());
     }
 }
 

@@ -3,6 +3,7 @@
 //! It books the values in its fields, and only at the price that it has shown. For that, an offer is sealed with the request that it
 //! answers.
 
+mod lost;
 mod offer;
 mod payment;
 mod price;
@@ -13,9 +14,8 @@ use std::time::Duration;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    AgreedPriceUnit, BookForGuest, BookingNumber, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest,
-    GuestDetails, GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation,
-    Status,
+    AgreedPriceUnit, BookForGuest, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails,
+    GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation, Status,
 };
 use contracts::scope;
 use domain::input::{Amount, Email, Name, Phone};
@@ -27,6 +27,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 use visitor::attempts::AttemptRefused;
 
+use self::lost::{LostBooking, LostView};
 use self::offer::{OfferRow, plans, row};
 use self::price::{Agreed, Total, owed_by_guest, price};
 use super::booking::portal::{self, Entry, PortalView};
@@ -97,8 +98,8 @@ struct NewBookingPage<'a> {
     extras: Vec<ExtraField<'a>>,
     /// The id and the number of the room that the tape chart has linked from.
     room: Option<(String, &'a str)>,
-    /// The id and the number of the lost booking that Today has linked from.
-    lost: Option<(String, String)>,
+    /// The lost booking that Today has linked from.
+    lost: Option<LostView>,
     offers: Vec<OfferRow<'a>>,
     /// While there are no offers, the one that was chosen last.
     last_offer: &'a str,
@@ -135,15 +136,18 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let linked = fields.one::<RoomId, _>("linked_room").or(fields.one::<RoomId, _>("room"));
     let room = desk.room(&context, linked).await?;
     let room = room.as_ref();
-    let lost = fields.one::<ReservationId, ReservationId>("replaces");
+    let lost = match fields.one::<ReservationId, ReservationId>("replaces") {
+        Some(id) => Some(LostBooking::read(&context, &desk, id).await?),
+        None => None,
+    };
     if !context.is_posted() {
         add_defaults(&mut fields, &desk, room.map(|room| room.room_type));
         let of_hotel = desk.hotel.language.as_deref().and_then(Language::of_tag);
         form.fill("/language", of_hotel.unwrap_or(locale.language).code());
         form.fill("/room", fields.one::<RoomId, _>("room").map(|id| id.to_string()).unwrap_or_default());
         super::enquiries::fill(&context, &desk, &mut form, &mut fields).await?;
-        if let Some(lost) = lost {
-            super::findings::fill_guest(&context, &desk, &mut form, lost).await;
+        if let Some(lost) = &lost {
+            lost.fill(&context, &mut form).await;
         }
     }
     let is_submitted = form.submitted(&context, &fields)?.is_some();
@@ -189,8 +193,16 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             taken.is_none_or(|taken| taken == owed_by_guest(quote, agreed, is_day_use).to_string())
         });
         let reason = stay.value.override_reason.clone();
-        if let Some(quote) = quote {
-            if let Some(booked) = book(&mut context, &desk, &mut form, &mut portal, quote, reason).await? {
+        let paid = lost.as_ref().map_or(0, LostBooking::paid);
+        if quote.as_ref().is_some_and(|quote| owed_by_guest(quote, agreed, is_day_use) < paid) {
+            let amount = format::amount(locale, paid, desk.hotel.currency);
+            form.fail(
+                text!(locale, "desk-room-not-booked"),
+                text!(locale, "desk-finding-paid", amount = amount),
+            );
+        } else if let Some(quote) = quote {
+            let booked = book(&mut context, &desk, &mut form, &mut portal, quote, reason, paid > 0);
+            if let Some(booked) = booked.await? {
                 return Ok(booked);
             }
         } else if current.is_some() {
@@ -226,7 +238,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         is_over: request.as_ref().is_some_and(|request| request.stay.check_out() <= desk.today),
         extras: extras.collect(),
         room: room.map(|room| (room.id.to_string(), &*room.number)),
-        lost: lost.map(|id| (id.to_string(), BookingNumber::from(id).to_string())),
+        lost: lost.map(|lost| lost.view(&context, &desk)),
         offers: rows.map(|(request, offer)| row(&context, request, offer, chosen)).collect(),
         last_offer: fields.sealed("offer"),
         warnings,
@@ -283,6 +295,7 @@ async fn book(
     of_portal: &mut Form<Entry>,
     quote: Quote,
     override_reason: Option<String>,
+    has_lost_payment: bool,
 ) -> Result<Option<Response>, PageError> {
     let booking = form.value.clone();
     let locale = context.locale;
@@ -359,6 +372,10 @@ async fn book(
     let confirmed = text!(locale, "desk-booking-made", name = &booked.booker.guest.name);
     let is_taken = matches!(payment, DeskPayment::Taken { .. }) && booked.totals().due > 0;
     let (tone, more) = match is_taken {
+        // Until it arrives, the page would ask for the money again.
+        _ if has_lost_payment && !has_payment(context, desk, &booked).await => {
+            ("heed", text!(locale, "desk-slow-answer"))
+        }
         _ if booked.correspondence.has_unsent_mail => ("heed", text!(locale, "desk-mail-held-back")),
         true if has_payment(context, desk, &booked).await => ("", text!(locale, "desk-booking-paid")),
         true => ("heed", text!(locale, "desk-slow-answer")),

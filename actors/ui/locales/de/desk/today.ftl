@@ -59,6 +59,7 @@ desk-finding-payment-missing = Die Buchung gilt als bezahlt, aber die Bank hat k
 desk-finding-held = Freigehalten, bis Sie entscheiden: { $room }, { $from } bis { $to }
 desk-finding-book-again = Neu buchen
 desk-finding-replaces = Diese Buchung ersetzt die verlorene Buchung { $number } und übernimmt deren Zimmer und Zahlungen. Hat der Gast einen anderen Preis bezahlt, tragen Sie ihn als vereinbarten Preis ein.
+desk-finding-paid = Der Gast hat { $amount } bezahlt. Buchen Sie mindestens für diesen Betrag und erstatten Sie eine Differenz danach.
 desk-finding-settle = Klären
 desk-finding-note = Was wurde getan?
 desk-finding-resolve = Als erledigt markieren

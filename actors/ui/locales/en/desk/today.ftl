@@ -59,6 +59,7 @@ desk-finding-payment-missing = The booking counts as paid, but the bank has no s
 desk-finding-held = Held until you decide: { $room }, { $from } to { $to }
 desk-finding-book-again = Book again
 desk-finding-replaces = This replaces the lost booking { $number }, and gets its rooms and its payments. If the guest has paid another price, enter it as the agreed price.
+desk-finding-paid = The guest has paid { $amount }. Book for at least that, and refund any difference afterwards.
 desk-finding-settle = Resolve
 desk-finding-note = What was done
 desk-finding-resolve = Mark as resolved

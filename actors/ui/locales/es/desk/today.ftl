@@ -57,6 +57,7 @@ desk-finding-payment-missing = La reserva consta como pagada, pero el banco no t
 desk-finding-held = Apartada hasta que decida: { $room }, del { $from } al { $to }
 desk-finding-book-again = Volver a reservar
 desk-finding-replaces = Sustituye a la reserva perdida { $number } y recibe sus habitaciones y sus pagos. Si el huésped pagó otro precio, introdúzcalo como precio acordado.
+desk-finding-paid = El huésped ha pagado { $amount }. Reserve al menos por ese importe y reembolse después la diferencia, si la hay.
 desk-finding-settle = Resolver
 desk-finding-note = Qué se ha hecho
 desk-finding-resolve = Marcar como resuelto

@@ -57,6 +57,7 @@ desk-finding-payment-missing = La réservation compte comme payée, mais la banq
 desk-finding-held = Retenue jusqu’à votre décision : { $room }, du { $from } au { $to }
 desk-finding-book-again = Réserver de nouveau
 desk-finding-replaces = Elle remplace la réservation perdue { $number }, dont elle reprend les chambres et les paiements. Si le client a payé un autre prix, saisissez-le comme prix convenu.
+desk-finding-paid = Le client a payé { $amount }. Réservez pour ce montant au moins, puis remboursez l’éventuelle différence.
 desk-finding-settle = Résoudre
 desk-finding-note = Ce qui a été fait
 desk-finding-resolve = Marquer comme résolu

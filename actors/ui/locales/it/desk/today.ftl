@@ -56,6 +56,7 @@ desk-finding-payment-missing = La prenotazione risulta pagata, ma la banca non h
 desk-finding-held = Riservata fino alla sua decisione: { $room }, { $from } – { $to }
 desk-finding-book-again = Riprenota
 desk-finding-replaces = Sostituisce la prenotazione persa { $number } e ne riceve camere e pagamenti. Se l’ospite ha pagato un altro prezzo, lo inserisca come prezzo concordato.
+desk-finding-paid = L’ospite ha pagato { $amount }. Prenoti almeno per questo importo e rimborsi poi l’eventuale differenza.
 desk-finding-settle = Risolvi
 desk-finding-note = Cosa è stato fatto
 desk-finding-resolve = Segna come risolto

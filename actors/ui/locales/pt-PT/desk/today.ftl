@@ -57,6 +57,7 @@ desk-finding-payment-missing = A reserva consta como paga, mas o banco não tem 
 desk-finding-held = Bloqueado até decidir: { $room }, { $from } a { $to }
 desk-finding-book-again = Reservar de novo
 desk-finding-replaces = Substitui a reserva perdida { $number } e fica com os seus quartos e pagamentos. Se o hóspede pagou outro preço, introduza-o como preço acordado.
+desk-finding-paid = O hóspede pagou { $amount }. Reserve pelo menos por esse valor e reembolse depois a eventual diferença.
 desk-finding-settle = Resolver
 desk-finding-note = O que foi feito
 desk-finding-resolve = Marcar como resolvido
