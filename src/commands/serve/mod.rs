@@ -117,6 +117,8 @@ async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> a
         server.stop().await;
         return Err(process::restart(Some(socket)));
     }
+    // Before the edge reads its files: a restored certificate can arrive just after that.
+    let lacked_certificate = lacks_certificate(&server);
     let serving = edge::serve(edge::http_server(&server)?, socket.try_clone()?).await?;
     let stop = Stop::listen()?;
     let health_checks = HealthChecks::start(&server, None);
@@ -127,7 +129,7 @@ async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> a
         server.data.update_metadata(|metadata| metadata.demo_settled = true)?;
     }
     let serve = async {
-        announce(&server, begun).await;
+        announce(&server, lacked_certificate, begun).await;
         server.settings_changed().await;
     };
     let ending = tokio::select! {
@@ -154,23 +156,25 @@ async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> a
 /// How long the banner waits for the first certificate, without which its links show a warning.
 const CERTIFICATE_MAX: Duration = Duration::from_secs(30);
 
-async fn announce(server: &Server, begun: Instant) {
+fn lacks_certificate(server: &Server) -> bool {
+    server.settings.http.domain.is_some() && server::acme::files(&server.data.path).check().is_err()
+}
+
+async fn announce(server: &Server, lacked_certificate: bool, begun: Instant) {
     let data = &server.data;
     let url = &server.dependencies.apis.public_url;
     let problem = || server.node.failing_checks().remove(&replica::HealthCheck::Certificate);
-    let is_awaited =
-        || server.settings.http.domain.is_some() && server::acme::files(&data.path).check().is_err();
-    if is_awaited() {
+    if lacked_certificate {
         println!("Getting a certificate for {url} …");
         let asked = Instant::now();
-        while is_awaited() && asked.elapsed() < CERTIFICATE_MAX {
+        while lacks_certificate(server) && asked.elapsed() < CERTIFICATE_MAX {
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
         // Until the edge has read it.
         tokio::time::sleep(::edge::Tls::POLL).await;
     }
     let mut banner = Banner::new(&server.settings, &data.path, begun);
-    banner.add("TLS", problem().filter(|_| is_awaited()));
+    banner.add("TLS", problem().filter(|_| lacks_certificate(server)));
     banner.add("clock", replica::clock_problem());
     let paused = format!(
         "updates of portals, backups, emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
