@@ -1,5 +1,9 @@
 //! `auberge`: the command line. Commands run a server with the crate `server`, or call a running one with `admin-client`.
 
+// The standard macros panic when their reader has gone, so `auberge restore | head` would stop halfway. These go on.
+#[macro_use(eprint, eprintln, print, println)]
+extern crate anstream;
+
 mod commands;
 
 use std::process::ExitCode;

@@ -1,6 +1,10 @@
 //! How commands reach a running server: its address, the credentials they use, the sign-in that `auberge login`
 //! stores, and server-sent events.
 
+// Unlike the standard macro, it does not panic when its reader has gone.
+#[macro_use(eprintln)]
+extern crate anstream;
+
 mod api_client;
 mod edges;
 pub mod events;

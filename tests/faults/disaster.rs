@@ -208,4 +208,10 @@ async fn a_restore_serves_with_the_settings_of_the_recovery_file_or_of_a_named_o
         server.auberge(&["restore", "--recovery", "recovery.json", "--in-place", "--data", "named"]).done();
     assert!(said.contains("named/recovered.toml"), "{said}");
     assert_eq!(std::fs::read_to_string(server.path().join("named/recovered.toml")).unwrap(), SETTINGS);
+
+    // As with `| head`, nobody reads the output.
+    let (_, unread) = std::io::pipe().unwrap();
+    let mut restore = server.operator_command(&["restore", "--recovery", "recovery.json", "--data", "piped"]);
+    assert!(restore.stdout(unread.try_clone().unwrap()).stderr(unread).status().unwrap().success());
+    assert_eq!(std::fs::read_to_string(server.path().join("piped/recovered.toml")).unwrap(), SETTINGS);
 }

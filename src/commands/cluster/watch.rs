@@ -71,16 +71,14 @@ impl Output {
         let screen = !json && std::io::stdout().is_terminal();
         if screen {
             // The alternate screen without a cursor. The terminal restores the previous screen at the end.
-            print!("\x1b[?1049h\x1b[?25l");
-            let _ = std::io::stdout().flush();
+            let _ = write("\x1b[?1049h\x1b[?25l");
         }
         Self { screen, json, options, cluster: None, drawn: None }
     }
 
     fn close(&mut self) {
         if self.screen {
-            print!("\x1b[?25h\x1b[?1049l");
-            let _ = std::io::stdout().flush();
+            let _ = write("\x1b[?25h\x1b[?1049l");
         }
     }
 
