@@ -63,9 +63,13 @@ impl Server {
     /// Ships the changes since the last backup, if its target would outlive the data directory. For a single server that takes no more
     /// requests: in a cluster, the other nodes may be stopping too, and their groups would be left out.
     pub async fn ship_last_changes(&self) {
-        if self.settings.backups.are_outside(&self.data.path) && !self.last_round.run().await {
+        if !self.settings.backups.are_outside(&self.data.path) {
+            return;
+        }
+        tracing::info!("shipping the last changes");
+        if !self.last_round.run().await {
             tracing::warn!(
-                "the last changes are not in the backups: start this server again before you give up its disk"
+                "the last changes are not in the backups: keep this disk until the server has made another backup"
             );
         }
     }

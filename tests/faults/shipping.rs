@@ -86,8 +86,14 @@ async fn a_server_that_is_stopped_ships_its_last_changes_or_warns() {
     let booking = book(&server, "last@guest.example").await;
     let (log, warning) = (server.stop_with_log(), "the last changes are not in the backups");
     assert!(!log.contains(warning), "{log}");
-    let (_, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+    let (_, mut copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
     assert_eq!(status_of(&copy, &booking).await, 200);
+
+    // A copy ships nothing until it takes over.
+    copy.stop();
+    let plan = TestServer::plan().data(copy.data.clone()).hotels(vec![]).variables(bucket.variables());
+    let log = plan.open().await.stop_with_log();
+    assert!(log.contains(warning), "{log}");
 
     server.start().await;
     has_backup(&server).await;

@@ -25,13 +25,13 @@ pub(super) struct Progress {
 }
 
 impl LastRound {
-    /// Starts a round at once. Returns `false` if this process ships changes, but not those until now.
+    /// Starts a round at once. Returns whether the changes until now are shipped, which they are not while backups are paused.
     pub async fn run(&self) -> bool {
         let now = Timestamp::wall_clock();
         let mut progress = self.progress.subscribe();
         self.wanted.notify_one();
         let has_ended = |one: Progress| one.good_until >= now || one.failed_at >= Some(now);
         let _ = tokio::time::timeout(WAIT_MAX, progress.wait_for(|one| one.is_none_or(has_ended))).await;
-        self.progress.borrow().is_none_or(|one| one.good_until >= now)
+        self.progress.borrow().is_some_and(|one| one.good_until >= now)
     }
 }
