@@ -1,5 +1,6 @@
 //! A new booking at the desk, and the settings that it depends on.
 
+use contracts::payments::PaymentUnmatched;
 use contracts::reservations::{
     CompanyDetails, CompanyPays, CreateCompany, GetManagedHotel, ImportHotels, NoShow, Reservation,
 };
@@ -91,6 +92,35 @@ async fn the_room_follows_the_guests_and_the_guests_follow_the_rooms() {
     let page = send(&mut browser, &page, &lines).await;
     let group = booked(&site, &send(&mut browser, &page, &lines[1..]).await).await;
     assert_eq!((group.rooms(), group.guests()), (5, 7));
+}
+
+#[tokio::test]
+async fn the_form_of_a_lost_booking_has_all_its_rooms() {
+    for (lines, party) in [(1, (2, 4)), (2, (3, 6))] {
+        // The first booking is not really lost, and keeps its rooms.
+        let (site, mut browser, desk) =
+            start(|hotel| hotel.room_types.iter_mut().for_each(|one| one.rooms = 20)).await;
+        let types = stored(&site).await.room_types;
+        let [first, second] = [1, 2].map(|at| types[at].rate_plans[0].id.to_string());
+        let rates = [("lines.0.rate", &*first), ("lines.1.rate", &*second)];
+        let typed = [&rates[..lines], &[("lines.0.rooms", "2"), ("payment", "card_terminal")]].concat();
+        let page = open(&mut browser, &format!("{desk}/new")).await;
+        let page = send(&mut browser, &page, &[&[REFRESH], &typed[..]].concat()).await;
+        let lost = booked(&site, &send(&mut browser, &page, &typed).await).await;
+        site.as_reservations(PaymentUnmatched { payment: lost.billing.payments[0].id }).await;
+
+        let form = open(&mut browser, &format!("{desk}/new?replaces={}", lost.id)).await;
+        assert_eq!(form.body.matches("Held until you decide").count(), lines, "{}", form.body);
+        let chosen = form.body.split("<select").skip(1).filter_map(|list| {
+            let name = list.split_once(" name=\"")?.1.split('"').next()?;
+            let options = list.split("</select>").next()?;
+            Some((name, options.split_once("\" selected")?.0.rsplit('"').next()?))
+        });
+        let typed: Vec<_> = chosen.filter(|(name, _)| name.starts_with("lines.")).collect();
+        let typed = [&typed[..], &[("agreed_price", "900")]].concat();
+        let again = booked(&site, &send(&mut browser, &form, &typed).await).await;
+        assert_eq!((again.id == lost.id, (again.rooms(), again.guests())), (false, party));
+    }
 }
 
 #[tokio::test]

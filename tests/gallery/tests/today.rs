@@ -1,6 +1,6 @@
 //! The desk's pages of the day.
 
-use contracts::payments::PaymentUnmatched;
+use contracts::payments::{GetPayment, PaymentUnmatched};
 use contracts::reservations::{AddStays, GetOffers, ReportLoss, Status};
 use gallery::STAFF_EMAIL;
 
@@ -59,6 +59,29 @@ async fn a_payment_without_a_booking_is_a_task_until_it_is_refunded_or_resolved(
         assert!(today.has(&booked.booker.guest.name), "{}", today.body);
         let today = submit(&mut browser, &today.body, action, &[("note", "Booked again")]).await;
         assert!(today.has(done) && !today.has("/findings/"), "{}", today.body);
+    }
+}
+
+#[tokio::test]
+async fn an_old_page_neither_refunds_nor_books_what_a_colleague_has_booked_again() {
+    let site = Site::start().await;
+    let lost = site.reservation(site.book(Status::Confirmed).await).await;
+    let (desk, payment) = (format!("/desk/{}", lost.hotel), lost.billing.payments[0].id);
+    site.as_reservations(PaymentUnmatched { payment }).await;
+    let (mut browser, link) = (site.browser(), format!("{desk}/new?replaces={}", lost.id));
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+    let today = open(&mut browser, &desk).await;
+    let forms = [open(&mut browser, &link).await, open(&mut browser, &link).await];
+    let typed = [("language", "en"), ("agreed_price", "900")];
+    let booked = submit(&mut browser, &forms[0].body, "/new", &typed).await;
+    assert!(booked.has(lost.booker.guest.name.as_str()) && !booked.has("was not booked"), "{}", booked.body);
+
+    let refund = submit(&mut browser, &today.body, "/findings/refund", &[]).await;
+    assert_eq!(site.as_administrator(GetPayment { payment }).await.refunds, []);
+    let second = submit(&mut browser, &forms[1].body, "/new", &typed).await;
+    let used = browser.get(&link).await;
+    for page in [refund, second, browser.follow(&used).await] {
+        assert!(page.has("has settled this meanwhile"), "{}", page.body);
     }
 }
 

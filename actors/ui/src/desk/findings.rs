@@ -2,7 +2,8 @@
 
 use contracts::payment_input::FindingResolve;
 use contracts::payments::{
-    BookedRooms, FindingDetails, FindingKind, RequestRefund, ResolveFinding, rooms_text,
+    BookedRooms, CheckRefund, Finding, FindingDetails, FindingKind, GetFinding, RequestRefund,
+    ResolveFinding, rooms_text,
 };
 use contracts::reservations::BookingNumber;
 use contracts::scope;
@@ -50,24 +51,10 @@ pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails)
         Some(BookingNumber::from(finding.reservation).to_string()),
         details.captured.map(|sum| format::money(locale, sum)),
     ];
-    let held = |one: &BookedRooms| {
-        let room_type = desk.hotel.room_types.iter().find(|room_type| room_type.id == one.room_type)?;
-        let rooms = rooms_text(one.rooms, &room_type.name);
-        let from = format::day(locale, one.check_in);
-        let to = format::day(locale, one.check_out);
-        Some(text!(locale, "desk-finding-held", room = rooms, from = from, to = to))
-    };
-    let book_href =
-        details.held_rooms.first().map(|&BookedRooms { room_type, check_in, check_out, rooms }| {
-            let stay = format!("check_in={check_in}&nights={}", check_out.0.saturating_sub(check_in.0));
-            desk.href(&format!(
-                "/new?replaces={}&room_type={room_type}&rooms={rooms}&{stay}",
-                finding.reservation
-            ))
-        });
     ShownFinding {
-        held_rooms: details.held_rooms.iter().filter_map(held).collect(),
-        book_href,
+        held_rooms: held_rooms(context, desk, &details.held_rooms),
+        book_href: (!details.held_rooms.is_empty())
+            .then(|| desk.href(&format!("/new?replaces={}", finding.reservation))),
         payment: finding.payment.to_string(),
         subject: parts.into_iter().flatten().collect::<Vec<_>>().join(" · "),
         href: (!is_lost).then(|| desk.href(&format!("/bookings/{}", finding.reservation))),
@@ -75,6 +62,25 @@ pub(super) fn view(context: &PageContext, desk: &Desk, details: &FindingDetails)
         intent: details.intent.clone(),
         can_be_refunded: is_lost && details.captured.is_some_and(|sum| sum.amount > details.refunded),
     }
+}
+
+/// A sentence for each of the rooms that are held for a lost booking.
+pub(super) fn held_rooms(context: &PageContext, desk: &Desk, held: &[BookedRooms]) -> Vec<String> {
+    let locale = context.locale;
+    let sentence = |one: &BookedRooms| {
+        let room_type = desk.hotel.room_types.iter().find(|room_type| room_type.id == one.room_type)?;
+        let rooms = rooms_text(one.rooms, &room_type.name);
+        let from = format::day(locale, one.check_in);
+        let to = format::day(locale, one.check_out);
+        Some(text!(locale, "desk-finding-held", room = rooms, from = from, to = to))
+    };
+    held.iter().filter_map(sentence).collect()
+}
+
+/// Leads back to Today from a button or a link whose finding somebody has settled since.
+pub(super) fn settled(context: &mut PageContext, desk: &Desk) -> Response {
+    let why = text!(context.locale, "desk-finding-settled");
+    context.redirect_with(&desk.href(""), "failed", why)
 }
 
 #[derive(Clone, Input)]
@@ -99,13 +105,29 @@ pub(super) async fn resolve(mut context: PageContext, fields: Fields) -> Result<
 }
 
 /// Refunds all that is left, so that a form that is posted twice refunds once. This ends the finding.
+///
+/// A colleague may have booked it again since the page was shown. So the finding is read after the payment's version, and the refund
+/// expects that version.
 #[handler]
 pub(super) async fn refund(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::REFUNDS_WRITE).await?;
     let LostPayment { payment } = Form::of_button(&context, &fields)?;
-    let reason = text!(context.locale, "desk-finding-refund-reason");
-    let request = RequestRefund { payment, amount: None, reason, method: None, expect: None };
-    let result = context.client().call(&desk.call, request).await;
+    let check = CheckRefund { payment, amount: None, method: None, expect: None };
+    let checked = context.client().call(&desk.call, check).await;
+    let finding = context.attempt(&desk.call, GetFinding { payment }).await?;
+    let is_open = |found: Finding| found.kind == FindingKind::BookingLost && found.outcome.is_none();
+    if !finding.is_ok_and(|details| is_open(details.finding)) {
+        return Ok(settled(&mut context, &desk));
+    }
+    let result = match checked {
+        Ok(checked) => {
+            let reason = text!(context.locale, "desk-finding-refund-reason");
+            let request =
+                RequestRefund { payment, amount: None, reason, method: None, expect: Some(checked) };
+            context.client().call(&desk.call, request).await
+        }
+        Err(failure) => Err(failure),
+    };
     let done = result.map(|_| text!(context.locale, "desk-finding-refunded"));
     outcome::redirect(&mut context, done, &desk.href(""))
 }

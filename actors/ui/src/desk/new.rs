@@ -141,6 +141,12 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         None => None,
     };
     if !context.is_posted() {
+        if let Some(lost) = &lost {
+            if lost.is_settled() {
+                return Ok(super::findings::settled(&mut context, &desk));
+            }
+            lost.add_stay(&mut fields, &desk);
+        }
         add_defaults(&mut fields, &desk, room.map(|room| room.room_type));
         let of_hotel = desk.hotel.language.as_deref().and_then(Language::of_tag);
         form.fill("/language", of_hotel.unwrap_or(locale.language).code());
@@ -351,6 +357,9 @@ async fn book(
                 | InvalidField::OptionDate
                 | InvalidField::OptionPaid),
             ) => form.reject(&format!("/{}", field.field()), why),
+            Refusal::NoSuchReservation if booking.replaces.is_some() => {
+                return Ok(Some(super::findings::settled(context, desk)));
+            }
             // Staff can still book by sending the form again.
             Refusal::Enquiry(_) => {
                 form.fill("/enquiry", "");
