@@ -5,10 +5,10 @@ use contracts::payments::{
     SALES_WAIT_SECS,
 };
 use contracts::reservations::{
-    BeginPass, BookForGuest, DeskPayment, DeskTerms, FolioItem, GetNightAudit, ReconcilePayment, Refusal,
-    ResumeSales, Status,
+    BeginPass, BookForGuest, DeskPayment, DeskTerms, FolioItem, GetNightAudit, GetOffers, ReconcilePayment,
+    Refusal, ResumeSales, RoomChoice, Status,
 };
-use domain::{Money, PaymentId, ReservationId, RoomId};
+use domain::{Money, PaymentId, ReservationId, RoomId, RoomType};
 use protocol::Timestamp;
 use reservations::{Effect, Occasion, Recipient};
 
@@ -90,6 +90,37 @@ fn a_lost_booking_overbooks_and_the_one_that_replaces_it_gets_its_room() {
     let sent = bench.sent::<Payments>();
     let [payments::Command::BookedAgain(again)] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!((again.lost, again.reservation), (lost(), booked.id));
+}
+
+#[test]
+fn the_last_rooms_of_two_types_are_offered_for_a_replacement() {
+    let (bench, hotel, stay) = (open(), hotel(), nights(DAY, 2));
+    let (check_in, check_out) = (stay.check_in(), stay.check_out());
+    let types = &hotel.room_types[..2];
+    let booked = types
+        .iter()
+        .map(|one| BookedRooms { room_type: one.id, check_in, check_out, rooms: one.rooms })
+        .collect();
+    let held = HoldLostRooms { hotel: hotel.id, reservation: lost(), booked, is_suspected: false };
+    bench.call(&payments(), held).unwrap();
+
+    let choice = |one: &RoomType| RoomChoice {
+        room_type: one.id,
+        rate_plan: one.rate_plans[0].id,
+        stay,
+        rooms: one.rooms,
+        guests: one.rooms,
+        children: Vec::new(),
+    };
+    let offers = |includes_sold_out| {
+        let chosen_rooms = types.iter().map(choice).collect();
+        let request = GetOffers { chosen_rooms, includes_sold_out, ..GetOffers::new(hotel.id, stay, 2, 1) };
+        bench.call(&staff(hotel.id), request).unwrap().offers
+    };
+    assert_eq!((offers(false).len(), offers(true).len()), (0, 1));
+    let request = BookForGuest { quote: offers(true).remove(0).quote, ..at_the_desk(&open(), Some(lost())) };
+    bench.call(&staff(hotel.id), request).unwrap();
+    assert_eq!(doubles_taken(&bench), 2);
 }
 
 #[test]

@@ -54,7 +54,7 @@ pub(super) fn cheapest(
         return None;
     }
     let offers = found.rooms.iter().map(|(index, party)| offer(*index, party)).collect::<Option<_>>()?;
-    together(offers, Quote::combine).ok()?
+    together(sale.shop, offers, Quote::combine).ok()?
 }
 
 /// `None` if one of the rooms is not available.
@@ -64,7 +64,7 @@ pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Option<O
     }
     let offers =
         choices.iter().map(|choice| offer_of(shop, choice, None)).collect::<Result<Option<Vec<_>>, _>>()?;
-    offers.map_or(Ok(None), |offers| together(offers, Quote::combine))
+    offers.map_or(Ok(None), |offers| together(shop, offers, Quote::combine))
 }
 
 /// The offers for changing one room of a reservation, or the single offer for changing all its rooms.
@@ -145,7 +145,7 @@ fn for_all_rooms(
         )
     };
     let offers = found.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
-    offers.map_or(Ok(None), |offers| together(offers, Quote::of_parts))
+    offers.map_or(Ok(None), |offers| together(shop, offers, Quote::of_parts))
 }
 
 /// A room's dates when its reservation's dates change from `old` to `new`. A date that the room shares with
@@ -183,8 +183,9 @@ fn check_room(guests: u32, children: &[u8], rooms: u32) -> Result<(), Refusal> {
     checked.map_err(|error| Refusal::Invalid(error.into()))
 }
 
-/// Combines offers into one. `None` if there are not enough rooms for all of them.
+/// Combines offers into one. `None` if there are not enough rooms for all of them, unless sold-out rooms are wanted.
 fn together(
+    shop: &Shop<'_>,
     offers: Vec<Offer>,
     combine: fn(Vec<Quote>) -> Result<Quote, InvalidField>,
 ) -> Result<Option<Offer>, Refusal> {
@@ -200,7 +201,7 @@ fn together(
                 .skip(part.nights_over.into())
                 .all(|night| rooms_needed(&quote, part.room_type, night) <= *left)
     };
-    let is_available = quote.parts().iter().zip(&left).all(has_rooms);
+    let is_available = shop.includes_sold_out || quote.parts().iter().zip(&left).all(has_rooms);
     Ok(is_available.then(|| Offer {
         quote,
         sleeps: sleeps[0],
