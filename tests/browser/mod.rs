@@ -10,7 +10,9 @@ use std::process::Command;
 use domain::input::HotelInput;
 use input::Input;
 use serde_json::Value;
-use test_support::{Cluster, Plan, StripeServer, TestServer, workspace};
+use test_support::{Cluster, Plan, Stay, StripeServer, TestServer, eventually, workspace};
+
+use crate::faults::shared_bank::SharedBank;
 
 /// The cities in which journeys search.
 const CITIES: [&str; 4] = ["Kraków", "Kyoto", "Lisbon", "Munich"];
@@ -259,6 +261,66 @@ async fn the_tour_of_a_cluster_opens_hotels_and_books_before_and_after_a_failure
     }
     let server = TestServer::plan().demo().argument("--nodes=4").open().await;
     let Some(mut journey) = journey("tour", &server.url, server.path()) else { return };
+    journey.env("ADMIN", server.data.join("admin.json"));
+    run(journey);
+}
+
+/// A restore has lost two paid bookings. A colleague resolves one of them while the operator has the list open.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_operator_refunds_lost_bookings() {
+    if browser().is_none() {
+        return;
+    }
+    let bank = SharedBank::open().await;
+    let mut original = bank.server().open().await;
+    let (partner, hotel) = (original.booker().await, original.hotel_id("river").await);
+    let archive = original.path().join("backup").display().to_string();
+    original.operate(&["backup", "create", &archive]).done();
+    for plan in ["Flexible", "Saver"] {
+        let offer = partner.offer(&hotel, &Stay::from_day(30, 1), plan).await;
+        partner
+            .settled(partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await)
+            .await;
+    }
+    original.stop();
+
+    let (key, data) =
+        (original.data.join("cluster.key").display().to_string(), original.path().join("restored"));
+    let into = data.display().to_string();
+    original.auberge(&["restore", &archive, "--key", &key, "--data", &into, "--take-over"]).done();
+    std::fs::copy(original.data.join("admin.json"), data.join("admin.json")).unwrap();
+    let restored = bank.server().data(data).hotels(Vec::new()).open().await;
+    let admin = restored.admin().await;
+    eventually("both findings", || async {
+        let found = admin.get("/v1/findings?open=true").await.json();
+        let is_lost = |one: &&Value| one["kind"] == "booking_lost";
+        (found["items"].as_array()?.iter().filter(is_lost).count() == 2).then_some(())
+    })
+    .await;
+    let Some(mut journey) = journey("lostBookings", &restored.url, restored.path()) else { return };
+    journey.env("ADMIN", restored.data.join("admin.json"));
+    run(journey);
+    assert_eq!(bank.count("refunds").await, 1);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_operator_retries_a_failed_refund() {
+    if browser().is_none() {
+        return;
+    }
+    let server = TestServer::plan().open().await;
+    let (partner, admin) = (server.booker().await, server.admin().await);
+    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+    let held = partner.hold(&offer, "ann@guest.example").await;
+    partner.pay(&held, "pm_card_refundFail").await;
+    partner.once(&held, "confirmed").await;
+    let cancel = format!("/v1/reservations/{}/cancel", held["id"].as_str().unwrap());
+    partner.post(&cancel, &serde_json::json!({})).await.expect(200);
+    eventually("the refund to fail", || async {
+        admin.get("/v1/payments?needs_attention=true").await.json()["items"].get(0).map(|_| ())
+    })
+    .await;
+    let Some(mut journey) = journey("failedRefund", &server.url, server.path()) else { return };
     journey.env("ADMIN", server.data.join("admin.json"));
     run(journey);
 }

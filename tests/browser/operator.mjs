@@ -168,3 +168,41 @@ export async function outage() {
   // Groups that do not answer are errors of the cluster, not of the page.
   expectComplaints(/^50[34] |status of 50[34]/);
 }
+
+// Opens a list of Follow-up. Returns a function that finds the row with a sum.
+async function followUp(page, title) {
+  await operate(page);
+  await view(page, "Follow-up");
+  const list = page.locator("details", { has: page.locator("summary", { hasText: title }) });
+  await list.locator("summary").click();
+  return (sum) => list.locator("tr", { hasText: new RegExp(`PLN\\s${sum}`) });
+}
+
+export async function lostBookings() {
+  const { context, page } = await browser();
+  page.on("dialog", (question) => question.accept());
+  const finding = await followUp(page, "Discrepancies with the bank");
+  await finding("86.40").waitFor();
+  await shoot(page, "operate-findings");
+
+  const kept = (await followUp(await context.newPage(), "Discrepancies with the bank"))("86.40");
+  await kept.getByPlaceholder("What was done").fill("Kept as a fee");
+  await kept.getByRole("button", { name: "Resolve" }).click();
+  await kept.waitFor({ state: "detached" });
+  await page.bringToFront();
+  await finding("86.40").getByRole("button", { name: "Refund" }).click();
+  await page.getByText("so nothing was refunded").waitFor();
+  await finding("86.40").waitFor({ state: "detached" });
+
+  await finding("108.00").getByRole("button", { name: "Refund" }).click();
+  await page.getByText("The refund is sent.").waitFor();
+  await context.close();
+}
+
+export async function failedRefund() {
+  const { context, page } = await browser();
+  const refund = await followUp(page, "Failed refunds");
+  await refund("108.00").getByRole("button", { name: "Retry" }).click();
+  await page.getByText("The refund is sent again.").waitFor();
+  await context.close();
+}

@@ -14,7 +14,7 @@ mod ledger;
 mod load;
 mod one_group;
 mod shards;
-mod shared_bank;
+pub mod shared_bank;
 pub(crate) mod shipping;
 mod upgrade;
 mod worst_day;

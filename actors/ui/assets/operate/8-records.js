@@ -17,6 +17,7 @@ function list(title, path, headings, entry, empty, filter) {
       next = found.next_cursor ?? null;
       more.hidden = !next;
       status.textContent = body.children.length ? "" : !filtered ? empty : next ? "No entry matches so far." : "No entry matches.";
+      if (found.unreachable) status.textContent = `The list is incomplete, because these shards are down: ${found.unreachable.join(", ")}.`;
     } catch (error) {
       status.textContent = error.message;
       if (error.problem?.type === "/problems/stale-sign-in") status.append(" ", h("a", { href: "/sign-in?again=1&next=/operate" }, "Sign in again"));
@@ -45,6 +46,11 @@ function findingRow(finding, again) {
   const resolve = (event) => { event.preventDefault(); act(`findings/${id}/resolve`, { note: note.value })(); };
   const refund = doing(async () => {
     if (!window.confirm(`Refund the payment of booking ${finding.booking_number}? This cannot be undone.`)) return;
+    const now = await call("GET", `findings/${id}`);
+    if (now.kind !== "booking_lost" || now.outcome) {
+      notify("Somebody has settled this meanwhile, so nothing was refunded.", "failed");
+      return again();
+    }
     const made = await call("POST", `payments/${id}/refunds`, {});
     notify(made.status === "failed" ? "The bank has refused the refund. It is listed under Failed refunds." : "The refund is sent.", made.status === "failed" ? "failed" : "");
     await again();
@@ -54,7 +60,7 @@ function findingRow(finding, again) {
   const waits = finding.needs_staff && !finding.outcome;
   const mayMail = finding.guest_affected && finding.guest_email && !finding.mailed_at && (waits || (finding.outcome && finding.outcome !== "resolved"));
   return [time(finding.found_at),
-    lines(h("span", { className: "code" }, id), finding.amount && amount(finding.amount), finding.refunded && `${amount(finding.refunded)} refunded`),
+    lines(h("span", { className: "code" }, id), finding.amount && amount(finding), finding.refunded && `${amount(finding.refunded)} refunded`),
     lines(finding.hotel_name ?? finding.hotel_id, finding.check_in && `${finding.check_in} to ${finding.check_out}`, finding.booking_number),
     lines(finding.guest_name, finding.guest_email, finding.mailed_at && "Emailed", mayMail && action("Email guest", act(`findings/${id}/mail`))),
     words(finding.kind),
@@ -73,25 +79,25 @@ function showAffectedGuests() {
   Object.assign(document.getElementById("affected-guests"), { open: true }).scrollIntoView();
 }
 
-/** An amount in minor units. */
+/** The `amount` of a record, which is in minor units of its `currency`. */
 function amount({ amount: number, currency }) {
   const format = new Intl.NumberFormat("en", { style: "currency", currency });
   return format.format(number / 10 ** format.resolvedOptions().maximumFractionDigits);
 }
 
 const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["Paid", "Payment", "Refund", "Actions"], (payment, again) => {
-  const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retry_id);
+  const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retry_id && !refund.withdrawn);
   // The hotel took this money itself, and pays it back itself.
-  const byHotel = payment.method !== "card";
+  const byHotel = payment.payment_method !== "card";
   const retry = (refund) => doing(async () => {
     const next = await call("POST", `payments/${payment.id}/refunds/${refund.id}/retry`);
     notify(next.status === "failed" ? "The bank has refused the refund again. The hotel has to pay the guest in another way." : "The refund is sent again.", next.status === "failed" ? "failed" : "");
     await again();
   });
   return [time(payment.succeeded_at ?? payment.created_at), h("span", { className: "code" }, payment.id),
-    failed.length ? failed.map((refund) => h("div", {}, amount(refund.amount))) : words(payment.attention.join(", ")),
+    failed.length ? failed.map((refund) => h("div", {}, amount(refund))) : words(payment.attention.join(", ")),
     failed.map((refund) => byHotel ? h("div", {}, "The front desk pays it out.")
-      : h("button", { type: "button", className: "button compact", ariaLabel: `Retry the refund of ${amount(refund.amount)}`, onclick: retry(refund) }, "Retry"))];
+      : h("button", { type: "button", className: "button compact", ariaLabel: `Retry the refund of ${amount(refund)}`, onclick: retry(refund) }, "Retry"))];
 }, "No failed refunds.");
 
 const audit = () => list("Audit log", "cluster/audit", ["When", "Who", "What", "Details"],
