@@ -131,15 +131,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 }
 
 async fn list(server: &ApiClient, affected: bool, open: bool) -> anyhow::Result<Vec<Value>> {
-    let mut findings = Vec::new();
-    let mut from = String::new();
-    loop {
-        let path = format!("/v1/findings?guest_affected={affected}&open={open}&limit={PAGE}{from}");
-        let page: Value = server.get(&path).await?;
-        findings.extend(page["items"].as_array().into_iter().flatten().cloned());
-        let Some(cursor) = page["next_cursor"].as_str() else { return Ok(findings) };
-        from = format!("&cursor={cursor}");
-    }
+    server.list(&format!("/v1/findings?guest_affected={affected}&open={open}&limit={PAGE}")).await
 }
 
 async fn mail(server: &ApiClient, payment: &str, json: bool) -> anyhow::Result<Value> {

@@ -1,6 +1,6 @@
 //! `auberge cluster watch`: shows changes of the cluster.
 
-use std::io::{IsTerminal, Write};
+use std::io::{Error, ErrorKind, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
@@ -39,6 +39,12 @@ async fn watch(access: &OperatorAccess, out: &mut Output) -> anyhow::Result<()> 
     loop {
         let ended = stream(access, out, &mut first).await;
         match ended {
+            // The reader has gone, as after `| head`.
+            Err(why)
+                if why.downcast_ref::<Error>().is_some_and(|error| error.kind() == ErrorKind::BrokenPipe) =>
+            {
+                return Ok(());
+            }
             Err(why) if first => return Err(why),
             Err(why) => out.disconnected(&format!("{why:#}")),
             Ok(()) => {}
