@@ -1,7 +1,7 @@
 error-not-found = Seite nicht gefunden
 error-not-found-text = Der Link ist vielleicht veraltet oder unvollständig. Falls Sie eine Buchung suchen, verwenden Sie bitte den Link in der Bestätigungsmail.
 error-no-booking = Buchung nicht gefunden
-error-no-booking-text = Eine Buchung ohne Konto öffnen Sie mit dem Link in der Bestätigungsmail. Für eine Buchung Ihres Kontos oder Ihres Hotels melden Sie sich bitte an.
+error-no-booking-text = Eine Buchung ohne Konto öffnen Sie mit dem Link in der Bestätigungsmail. Wenn der Link nicht funktioniert, wenden Sie sich an das Hotel. Für eine Buchung Ihres Kontos oder Ihres Hotels melden Sie sich bitte an.
 error-link-replaced = Dieser Link funktioniert nicht mehr
 error-link-replaced-text = Er wurde ersetzt oder abgeschaltet. Bitte verwenden Sie den Link in der neuesten E-Mail zu dieser Buchung oder wenden Sie sich an das Hotel.
 error-form = Diese Seite ist abgelaufen

@@ -3,7 +3,7 @@
 error-not-found = Page not found
 error-not-found-text = The link may be outdated or incomplete. If you are looking for a booking, please use the link in your confirmation email.
 error-no-booking = Booking not found
-error-no-booking-text = If you booked without an account, please open the link in your confirmation email. If you booked with an account, or work at the hotel, please sign in.
+error-no-booking-text = If you booked without an account, please open the link in your confirmation email. If the link does not work, contact the hotel. If you booked with an account, or work at the hotel, please sign in.
 error-link-replaced = This link no longer works
 error-link-replaced-text = It has been replaced or deactivated. Please use the link in the latest email about this booking, or contact the hotel.
 error-form = This page has expired

@@ -1,7 +1,7 @@
 error-not-found = Página no encontrada
 error-not-found-text = Puede que el enlace sea antiguo o esté incompleto. Si busca una reserva, utilice el enlace del correo de confirmación.
 error-no-booking = Reserva no encontrada
-error-no-booking-text = Para ver una reserva hecha sin cuenta, abra el enlace del correo de confirmación. Para una reserva de su cuenta o de su hotel, inicie sesión.
+error-no-booking-text = Para ver una reserva hecha sin cuenta, abra el enlace del correo de confirmación. Si el enlace no funciona, póngase en contacto con el hotel. Para una reserva de su cuenta o de su hotel, inicie sesión.
 error-link-replaced = Este enlace ya no funciona
 error-link-replaced-text = Se ha sustituido o desactivado. Utilice el enlace del último correo sobre esta reserva, o póngase en contacto con el hotel.
 error-form = Esta página ha caducado

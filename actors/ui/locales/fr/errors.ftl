@@ -1,7 +1,7 @@
 error-not-found = Page introuvable
 error-not-found-text = Le lien est peut-être ancien ou incomplet. Si vous cherchez une réservation, utilisez le lien de l’e-mail de confirmation.
 error-no-booking = Réservation introuvable
-error-no-booking-text = Pour voir une réservation faite sans compte, ouvrez le lien de l’e-mail de confirmation. Pour une réservation de votre compte ou de votre hôtel, connectez-vous.
+error-no-booking-text = Pour voir une réservation faite sans compte, ouvrez le lien de l’e-mail de confirmation. Si le lien ne fonctionne pas, contactez l’hôtel. Pour une réservation de votre compte ou de votre hôtel, connectez-vous.
 error-link-replaced = Ce lien ne fonctionne plus
 error-link-replaced-text = Il a été remplacé ou désactivé. Utilisez le lien du dernier e-mail concernant cette réservation, ou contactez l’hôtel.
 error-form = Cette page a expiré

@@ -1,7 +1,7 @@
 error-not-found = Pagina non trovata
 error-not-found-text = Il link potrebbe essere obsoleto o incompleto. Se cerca una prenotazione, usi il link nell’e-mail di conferma.
 error-no-booking = Prenotazione non trovata
-error-no-booking-text = Se ha prenotato senza account, apra il link nell’e-mail di conferma. Se ha prenotato con un account o lavora nell’hotel, effettui l’accesso.
+error-no-booking-text = Se ha prenotato senza account, apra il link nell’e-mail di conferma. Se il link non funziona, contatti l’hotel. Se ha prenotato con un account o lavora nell’hotel, effettui l’accesso.
 error-link-replaced = Questo link non funziona più
 error-link-replaced-text = È stato sostituito o disattivato. Usi il link nell’ultima e-mail su questa prenotazione o contatti l’hotel.
 error-form = La pagina è scaduta

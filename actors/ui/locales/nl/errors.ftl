@@ -1,7 +1,7 @@
 error-not-found = Pagina niet gevonden
 error-not-found-text = De link is mogelijk verouderd of onvolledig. Zoekt u een boeking, gebruik dan de link in uw bevestigingsmail.
 error-no-booking = Boeking niet gevonden
-error-no-booking-text = Hebt u zonder account geboekt, open dan de link in uw bevestigingsmail. Hebt u met een account geboekt of werkt u in het hotel, log dan in.
+error-no-booking-text = Hebt u zonder account geboekt, open dan de link in uw bevestigingsmail. Werkt de link niet, neem dan contact op met het hotel. Hebt u met een account geboekt of werkt u in het hotel, log dan in.
 error-link-replaced = Deze link werkt niet meer
 error-link-replaced-text = De link is vervangen of gedeactiveerd. Gebruik de link in de laatste e-mail over deze boeking of neem contact op met het hotel.
 error-form = Deze pagina is verlopen

@@ -1,7 +1,7 @@
 error-not-found = Página não encontrada
 error-not-found-text = O link pode estar desatualizado ou incompleto. Se procura uma reserva, use o link do e-mail de confirmação.
 error-no-booking = Reserva não encontrada
-error-no-booking-text = Se reservou sem conta, abra o link do e-mail de confirmação. Se reservou com uma conta ou trabalha no hotel, inicie sessão.
+error-no-booking-text = Se reservou sem conta, abra o link do e-mail de confirmação. Se o link não funcionar, contacte o hotel. Se reservou com uma conta ou trabalha no hotel, inicie sessão.
 error-link-replaced = Este link já não funciona
 error-link-replaced-text = Foi substituído ou desativado. Use o link do e-mail mais recente sobre esta reserva ou contacte o hotel.
 error-form = Esta página expirou

@@ -1,7 +1,7 @@
 error-not-found = Página não encontrada
 error-not-found-text = O link pode ser antigo ou estar incompleto. Se você procura uma reserva, use o link do e-mail de confirmação.
 error-no-booking = Reserva não encontrada
-error-no-booking-text = Para ver uma reserva feita sem conta, abra o link do e-mail de confirmação. Para uma reserva da sua conta ou do seu hotel, entre na conta.
+error-no-booking-text = Para ver uma reserva feita sem conta, abra o link do e-mail de confirmação. Se o link não funcionar, fale com o hotel. Para uma reserva da sua conta ou do seu hotel, entre na conta.
 error-link-replaced = Este link não funciona mais
 error-link-replaced-text = Ele foi substituído ou desativado. Use o link do e-mail mais recente sobre esta reserva, ou fale com o hotel.
 error-form = Esta página expirou
