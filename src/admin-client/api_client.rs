@@ -130,12 +130,39 @@ pub fn problem(status: reqwest::StatusCode, bytes: &[u8]) -> anyhow::Error {
             )
         })
         .collect();
-    let mut parts = vec![member("title"), member("detail"), fields.join("; ")];
+    let (title, detail, fields) = (member("title"), member("detail"), fields.join("; "));
     // The detail of a 404 names the resource, and the title would only repeat it.
-    if status.as_u16() == 404 && !parts[1].is_empty() {
-        parts.remove(0);
+    let is_title_repeated = detail.contains(&title) || (status.as_u16() == 404 && !detail.is_empty());
+    let parts =
+        [(&title, is_title_repeated), (&detail, fields.contains(&detail)), (&fields, fields.is_empty())];
+    let shown: Vec<_> =
+        parts.iter().filter(|(_, is_left_out)| !is_left_out).map(|(part, _)| part.as_str()).collect();
+    anyhow!("{} ({})", shown.join(": "), status.as_u16())
+}
+
+#[cfg(test)]
+mod tests {
+    use reqwest::StatusCode;
+    use serde_json::json;
+
+    #[test]
+    fn a_problem_says_each_thing_once() {
+        let errors = json!([{"pointer": "/amount", "detail": "Nothing is left."}]);
+        for (problem, line) in [
+            (json!({"title": "Too much"}), "Too much"),
+            (json!({"title": "Too much", "detail": "Too much."}), "Too much."),
+            (json!({"title": "Too much", "detail": "Nothing is left."}), "Too much: Nothing is left."),
+            (
+                json!({"title": "Too much", "detail": "Nothing is left.", "errors": errors}),
+                "Too much: /amount Nothing is left.",
+            ),
+            (
+                json!({"title": "Too much", "detail": "1 fault", "errors": errors}),
+                "Too much: 1 fault: /amount Nothing is left.",
+            ),
+        ] {
+            let error = super::problem(StatusCode::CONFLICT, problem.to_string().as_bytes());
+            assert_eq!(error.to_string(), format!("{line} (409)"));
+        }
     }
-    parts.retain(|part| !part.is_empty());
-    let line = parts.join(": ");
-    anyhow!("{line} ({})", status.as_u16())
 }

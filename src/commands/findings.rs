@@ -52,7 +52,7 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Mark a finding as settled without a refund, for example after you have booked the guest again.
+    /// Mark a finding as settled without a refund, for example to keep the money as a fee.
     Resolve {
         /// The payment of the finding.
         payment: String,
@@ -95,7 +95,10 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let id = segment(&payment)?;
             let finding: Value = server.get(&format!("/v1/findings/{id}")).await?;
             if finding["kind"] != "booking_lost" {
-                bail!("the finding of {payment} is not about a lost booking: nothing was refunded");
+                bail!("the booking of {payment} is not lost, or was booked again: nothing was refunded");
+            }
+            if finding["amount"].is_null() {
+                bail!("{payment} only saved a card: `auberge findings resolve` puts its rooms on sale");
             }
             let refund: Value = server.post(&format!("/v1/payments/{id}/refunds"), &json!({})).await?;
             if refund["status"] == "failed" {
