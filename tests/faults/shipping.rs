@@ -103,6 +103,24 @@ async fn a_server_that_is_stopped_ships_its_last_changes_or_warns() {
     assert!(log.contains(warning), "{log}");
 }
 
+#[tokio::test]
+async fn the_status_has_the_lost_period_of_an_archive() {
+    let mut original = TestServer::plan().open().await;
+    let archive = original.path().join("backup").display().to_string();
+    let before = jiff::Timestamp::now();
+    original.operate(&["backup", "create", &archive]).done();
+    let after = jiff::Timestamp::now();
+    original.stop();
+
+    let (_, mut copy) = restored(&original, &archive, "copy", &["--take-over"]).await;
+    copy.stop();
+    let shipping = to_folder(&original.path().join("target"));
+    let copy = TestServer::plan().data(copy.data.clone()).hotels(vec![]).variables(shipping).open().await;
+    let backup = shipped(&copy.admin().await).await;
+    let lost_from: jiff::Timestamp = text(&backup["lost_from"]).parse().unwrap();
+    assert!((before.as_second()..=after.as_second()).contains(&lost_from.as_second()), "{backup}");
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bookings_go_on_while_the_bucket_is_away_slow_or_full() {
     let Some(mut bucket) = S3Server::open().await else { return };
