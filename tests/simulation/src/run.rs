@@ -5,8 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::RefundStatus;
-use protocol::Timestamp;
+use contracts::reservations::GetReservation;
+use protocol::{Principal, Timestamp};
 use replica::{CheckId, CheckProgress};
+use reservations::{Reservations, zone};
 
 use crate::cluster::{NODES, RealStores, StoreTally};
 use crate::world::{Sabotage, World};
@@ -234,7 +236,8 @@ impl World {
             let Some(due) = self.settle()?.filter(|due| *due <= end) else { break };
             // Each stop costs as much as ten steps, so timers fire late, until shortly before the end.
             let until = due.max(machine::now().plus_secs(stride).min(end.plus_secs(-3_600)));
-            self.cluster.jump(until.seconds() + 1 - machine::now().seconds())?;
+            let until = self.charge_to_stop_at(until)?.unwrap_or(until);
+            self.cluster.jump((until.seconds() + 1 - machine::now().seconds()).max(0))?;
             stride *= 3;
         }
         self.calm_down()?;
@@ -242,6 +245,26 @@ impl World {
         self.check_closed_days()?;
         self.check_count()?;
         self.check_replicas()
+    }
+
+    /// The first charge whose whole stay a jump to `until` would skip. Its timer would fire on the day of departure, when the amount is
+    /// left to the night audit, and the run could not show that it is collected.
+    fn charge_to_stop_at(&mut self, until: Timestamp) -> Result<Option<Timestamp>, Violation> {
+        let (now, mut charges) = (machine::now(), Vec::new());
+        if until < now.plus_secs(3_600) {
+            return Ok(None);
+        }
+        for (reservation, _) in self.known.reservations.clone() {
+            let found = self
+                .call::<Reservations, _>(&Principal::service("payments"), GetReservation { reservation })?;
+            // A restore may have lost it.
+            let Ok(found) = found else { continue };
+            if found.is_in_doubt() && zone::today(&zone::named(&found.time_zone), until) >= found.departure()
+            {
+                charges.extend(found.parts.iter().filter_map(|part| part.payment.charge_at));
+            }
+        }
+        Ok(charges.into_iter().filter(|at| (now..until).contains(at)).min())
     }
 
     /// Performs all effects until every outbox is empty and no timer is due. Returns when the next one is.

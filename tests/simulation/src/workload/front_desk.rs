@@ -263,7 +263,7 @@ impl Acted {
             let mut quote = found.as_quote();
             // The nights that come back get the hotel's present VAT.
             if now.terms.retaxed_at != done.terms.retaxed_at {
-                remove_included_taxes(&mut quote);
+                keep_added_taxes(&mut quote);
             }
             (quote, found.dues.open_payment, money_left(found))
         };
@@ -281,9 +281,11 @@ impl Acted {
     }
 }
 
-fn remove_included_taxes(quote: &mut Quote) {
+/// Leaves the taxes that are added to the price, sorted, because taxing nights again may list them in another order.
+fn keep_added_taxes(quote: &mut Quote) {
     quote.taxes.retain(|tax| !tax.included);
-    quote.combined.iter_mut().for_each(remove_included_taxes);
+    quote.taxes.sort_by_key(|tax| (tax.name.clone(), tax.amount));
+    quote.combined.iter_mut().for_each(keep_added_taxes);
 }
 
 /// The states of the stays, the fee, and the charges of each payer.
