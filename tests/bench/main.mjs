@@ -5,24 +5,26 @@ import { step, takeResult } from "./support/figures.mjs";
 import { named, options } from "./support/options.mjs";
 import { cleanUp } from "./support/processes.mjs";
 import { printProfiles } from "./support/profile.mjs";
-import { describeRun, table, writePart } from "./support/tables.mjs";
+import { describeHardware, isDocumented, table, writePart } from "./support/tables.mjs";
 
 // These share the servers of one large hotel. `desk` is the last, because it closes a month and restores the store.
 const AT_LARGE_HOTEL = ["chart", "upkeep", "desk"];
 const PARTS = [...AT_LARGE_HOTEL, "search", "holds", "pages", "life", "failover", "balance", "channels"];
 
 for (const name of named) assert(PARTS.includes(name), `the parts are ${PARTS.join(", ")}`);
-const isTrial = options.quick || options.profile;
-assert(!(isTrial && options.write), "the figures of --quick and --profile are not for the documentation");
+const isTrial = options.quick || options.profile || options.before;
+assert(!(isTrial && options.write), "the figures of --quick, --profile and --before are not for the documentation");
 
 const chosen = PARTS.filter((name) => !named.length || named.includes(name));
-const run = await describeRun(), builds = await binaries();
+const hardware = await describeHardware();
+assert(!(named.length && options.write) || isDocumented(hardware), "the other tables are from other hardware: name no parts, to write them all");
+const builds = await binaries();
 for (const [index, name] of chosen.entries()) {
   const { default: measure, columns } = await import(`./parts/${name}.mjs`);
   await step(name, () => measure(builds));
   const result = { ...takeResult(), columns };
   console.log(`\n## ${name}\n\n${table(result)}\n`);
-  if (result.figures.length && (options.write || !(named.length || isTrial))) await step("writing", () => writePart(name, result, run));
+  if (result.figures.length && (options.write || !(named.length || isTrial))) await step("writing", () => writePart(name, result, hardware));
   if (!AT_LARGE_HOTEL.includes(chosen[index + 1])) await step("cleaning up", cleanUp);
   await printProfiles().catch(console.error);
 }

@@ -65,7 +65,7 @@ export default async function chart(builds) {
   figure("After a booking elsewhere: rows", "", result.elsewhereRows, { max: 0 });
   figure("Time", "ms", result.elsewhereMs);
   figure("Size", "kB", result.elsewhereKB);
-  figure("After a booking within its dates: time", "ms", result.withinMs, { max: 20, headline: "A chart of 500 rooms follows a booking" });
+  figure("After a booking within its dates: time", "ms", result.withinMs, { max: 20 });
   figure("Size", "kB", result.withinKB, { max: 20 });
   await step("drag", () => drag(subjects[0]));
 }

@@ -45,7 +45,7 @@ export default async function holds(builds) {
   const { rate, failed, perCpu, withExpiry } = await inTurns("holds", ROUNDS, subjects, async (subject, round) =>
     subject.server ? measure(subject) : round % 3 ? {} : { rate: await postgres.transactions(LOAD_SECONDS) });
   figure("Holds per second", "", rate, { against, ratioMin: 1.3 });
-  figure("Holds per CPU-second", "", perCpu, { ratioMin: 1, headline: "Holds per CPU-second" });
+  figure("Holds per CPU-second", "", perCpu, { ratioMin: 1 });
   figure("The same, with their expiry", "", withExpiry, { ratioMin: 1 });
   figure("Failed requests", "", failed, { max: 0 });
 }

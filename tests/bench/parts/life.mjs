@@ -100,7 +100,7 @@ export default async function life([build]) {
   const folder = keptFolder(build);
   mkdirSync(folder, { recursive: true });
   const pasts = await prepare(HOTELS, ({ rooms }) => kept(folder, rooms));
-  figure("Reservations", "", each(pasts, ({ reservations }) => reservations), { isForSizing: true });
+  figure("Reservations", "", each(pasts, ({ reservations }) => reservations));
   figure("Generating them", "min", each(pasts, ({ minutes }) => minutes), { max: 20 });
 
   const subjects = await prepare(await prepare(pasts, (past) => started(build, past)), settled);
@@ -118,14 +118,14 @@ export default async function life([build]) {
     const own = each(subjects, ({ server }) => memoryMB(server.pid(), "VmHWM"));
     figure("Peak memory with upkeep, but no drill", "MB", own);
     figure("Peak memory with all upkeep", "MB", each(subjects, ({ name }) => Math.max(own[name], drill.memory?.[name])), {
-      max: 512, isForSizing: true, headline: "Peak memory of 100 rooms with ten years",
+      max: 512, headline: "Peak memory of 100 rooms with ten years",
     });
-    figure("Disk for the stores and the log", "MB", disk.stores, { isForSizing: true });
-    figure("Disk with the default backups", "MB", disk.total, { isForSizing: true });
+    figure("Disk for the stores and the log", "MB", disk.stores);
+    figure("Disk with the default backups", "MB", disk.total);
     figure("A day's upkeep", "CPU-s", daily("seconds"));
     const idle = await idleDay(subjects), withUpkeep = (key) => each(subjects, ({ name }) => idle[key][name] + daily(key)[name]);
-    figure("An idle day, with upkeep", "CPU-s", withUpkeep("seconds"), { isForSizing: true });
-    figure("Written on that day", "MB", withUpkeep("written"), { isForSizing: true });
+    figure("An idle day, with upkeep", "CPU-s", withUpkeep("seconds"));
+    figure("Written on that day", "MB", withUpkeep("written"));
   });
   figure("Restart after `kill -9`", "s", (await inTurns("restart", 1, subjects, restart)).seconds);
 }

@@ -102,14 +102,14 @@ export default async function pages(builds) {
   await withBrowser(async (browser) => {
     for (const subject of subjects) loads[subject.name] = await loadAll(browser, subject);
   });
-  for (const [title, key, unit, max, whose, headline] of [
-    ["Largest Contentful Paint for guests", "lcp", "ms", 1800, "guests", "Largest Contentful Paint on a slow phone"],
+  for (const [title, key, unit, max, whose] of [
+    ["Largest Contentful Paint for guests", "lcp", "ms", 1800, "guests"],
     ["The same for staff", "lcp", "ms", undefined, "staff"], ["Cumulative Layout Shift", "cls", "", 0.02, "all"],
     ["Total Blocking Time", "tbt", "ms", 150, "all"], ["Interaction to Next Paint", "inp", "ms", 200, "all"],
     ["First load for guests", "kB", "kB", 110, "guests"], ["First load for staff", "kB", "kB", 200, "staff"],
   ]) {
     const missed = loads.now[whose].filter((one) => one[key] > max).map(({ name }) => name).join(", ");
     const worst = each(whose === "guests" ? subjects : subjects.slice(0, 1), ({ name }) => Math.max(...loads[name][whose].map((one) => one[key])));
-    figure(missed ? `${title} (${missed})` : title, unit, worst, { max, headline });
+    figure(missed ? `${title} (${missed})` : title, unit, worst, { max });
   }
 }

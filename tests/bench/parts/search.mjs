@@ -59,7 +59,7 @@ export default async function search(builds) {
   }));
   figure("The results page", "ms", pageMs);
   figure("API searches per second", "", rate);
-  figure("API searches per CPU-second", "", perCpu, { ratioMin: 1, headline: "Searches per CPU-second" });
+  figure("API searches per CPU-second", "", perCpu, { ratioMin: 1 });
   const { p99, failed } = await inTurns("expensive searches", 1, subjects, async (subject) => {
     const sample = await profiled("expensive-searches", subject.server, () => underAttack(subject));
     // It may have minutes of work queued.

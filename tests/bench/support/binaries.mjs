@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { options, OUTPUT, ROOT, TARGET, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 
-// The earlier commit, if there is one. A name such as HEAD~1 would change its meaning in the tables and in the cache.
+// The earlier commit, if there is one. A name such as HEAD~1 would change its meaning in the cache.
 export const BEFORE = options.before && await run("git", ["rev-parse", "--short=8", `${options.before}^{commit}`]);
 
 const cargo = (cwd, ...words) => execFileSync("cargo", words, { cwd, stdio: "inherit" });

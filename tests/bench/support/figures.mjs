@@ -56,8 +56,7 @@ export const each = (subjects, value) => Object.fromEntries(subjects.map((subjec
 //   against              the subject that `now` is compared with
 //   max                  the goal for the value
 //   ratioMax, ratioMin   the goal for the ratio
-//   headline             the row's name in the README, if it is shown there
-//   isForSizing          whether the guide for operators shows the row too
+//   headline             the row's name in the README, which must have a row of that name
 export function figure(name, unit, values, { against = "before", ...more } = {}) {
   result.figures.push({ name, unit, values: typeof values === "number" ? { now: values } : values ?? {}, against, ...more });
 }

@@ -7,13 +7,15 @@ import { BEFORE } from "./binaries.mjs";
 import { ROOT, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 
-export async function describeRun() {
-  const commit = await run("git", ["rev-parse", "--short=8", "HEAD"]);
-  const changes = await run("git", ["status", "--porcelain", "--", ".", ":!*.md"]) ? " with uncommitted changes" : "";
+const PAGE = "docs/performance.md";
+
+// The sentence with which the page states the hardware.
+export async function describeHardware() {
   const fileSystem = (await run("df", ["--output=fstype", WORK])).split("\n")[1];
-  const machine = `${availableParallelism()} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, ${fileSystem}`;
-  return { date: new Date().toISOString().slice(0, 10), commit: `\`${commit}\`${changes}`, machine };
+  return `All figures are from one machine: ${availableParallelism()} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, ${fileSystem}.`;
 }
+
+export const isDocumented = (hardware) => readFileSync(join(ROOT, PAGE), "utf8").includes(hardware);
 
 const number = (value) => value.toLocaleString("en", Math.abs(value) < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
 
@@ -55,20 +57,29 @@ function fill(page, section, change) {
   console.error(`wrote ${page}, ${Buffer.byteLength(text)} bytes`);
 }
 
-// Writes a part's table, and its rows on other pages. Those of other parts stay as they are.
-export function writePart(name, result, { date, commit, machine }) {
-  const { figures, columns } = result, before = figures.some(({ values }) => "before" in values) ? `, before \`${BEFORE}\`` : "";
-  const origin = `${date}, commit ${commit}${before}; ${machine}.`;
-  fill("docs/performance.md", name, () => `${table(result)}\n\n${origin}`);
+// The page states the hardware once. So the figures of another machine are removed, in case a part fails or the run is interrupted.
+function changeHardware(hardware) {
+  for (const [, section] of readFileSync(join(ROOT, PAGE), "utf8").matchAll(/<!-- bench:(\w+) -->/g)) {
+    fill(PAGE, section, () => section === "hardware" ? hardware : "Not measured.");
+  }
+  fill("README.md", "headlines", (content) => {
+    const [heading, rule, ...rows] = content.split("\n");
+    return [heading, rule, ...rows.map((row) => line([row.split("|")[1], "not measured", ""]))].join("\n");
+  });
+}
 
-  const forSizing = figures.filter(({ isForSizing }) => isForSizing).map((figure) => ({ ...figure, max: undefined }));
-  if (forSizing.length) fill("docs/operations.md", "sizing", () => `${table({ figures: forSizing, columns })}\n\n${origin}`);
+// Writes a part's table, and its rows in the README. Those of other parts stay, unless they are from other hardware.
+export function writePart(name, result, hardware) {
+  if (!isDocumented(hardware)) changeHardware(hardware);
+  fill(PAGE, name, () => table(result));
 
-  for (const figure of figures.filter(({ headline }) => headline)) {
-    const { result, goal } = cellsOf(figure), row = line([figure.headline, result, goal, commit]);
+  for (const figure of result.figures.filter(({ headline }) => headline)) {
+    const { result, goal } = cellsOf(figure), row = line([figure.headline, result, goal]);
     fill("README.md", "headlines", (content) => {
       const lines = content.split("\n"), index = lines.findIndex((text) => text.startsWith(`| ${figure.headline} |`));
-      return (index < 0 ? [...lines, row] : lines.with(index, row)).join("\n");
+      // No row is added, because the README repeats only a few figures.
+      assert(index >= 0, `README.md has no row "${figure.headline}"`);
+      return lines.with(index, row).join("\n");
     });
   }
 }
