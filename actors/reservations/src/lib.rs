@@ -23,9 +23,10 @@
 //! - a hotel's enquiries are bounded, and have a timer that deletes them;
 //! - the quoted price is charged to the cent; a client can only choose to pay part of a folio.
 //!
-//! Subjects, each built on those before it: `events`, `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
+//! Subjects, from the most basic: `events`, `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
 //! `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
-//! dispatch to them.
+//! dispatch to them. They are not strict layers: most are in one cycle of imports, through the files at the
+//! top of this crate.
 //!
 //! Deliberately absent: removal of past calendar rows (they are small, and serve as history); the bank;
 //! search.

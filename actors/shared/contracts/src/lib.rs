@@ -2,10 +2,14 @@
 //!
 //! Invariants:
 //! - logs contain these types for years: enum variants and fields are only appended;
-//! - they are independent of the types of the REST APIs, which change more often. Each API converts them.
+//! - many of them are also part of the REST API, so the names of their fields and variants cannot change either. Where the
+//!   shapes differ, the API has a type of its own.
 //!
-//! Deliberately absent: business rules, which belong to the services. The exceptions are the rights of hotel staff
-//! ([`staff_may`]) and the delay between attempts ([`auth::count_attempt`]).
+//! Records have the business rules that need only their own data, such as a reservation's totals, cancellation fees and
+//! payment schedule, so that services, pages and APIs compute the same values. The rights of hotel staff ([`staff_may`]) and
+//! the delay between attempts ([`auth::count_attempt`]) are here too.
+//!
+//! Deliberately absent: trees and transitions, which belong to the services; I/O.
 
 pub mod auth;
 pub mod channels;
