@@ -1,4 +1,4 @@
-//! Links in Markdown files resolve, and the two entry documents stay short.
+//! Links in Markdown files resolve, in the source and in the packages, and the entry documents stay short.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -59,6 +59,38 @@ fn the_overviews_stay_short() {
             bytes <= bytes_max,
             "{name} has {bytes} bytes, more than {bytes_max}: move details elsewhere"
         );
+    }
+}
+
+mod with_tools {
+    use super::*;
+
+    #[test]
+    fn all_links_of_the_packaged_docs_resolve() {
+        let python = prerequisites::program("python3");
+        let package = tempfile::tempdir().unwrap();
+        let script = workspace().join("nodes/deploy/copy-docs");
+        let output = std::process::Command::new(python).arg(script).arg(package.path()).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+        let mut files = Vec::new();
+        find_documents(package.path(), &mut files);
+        assert!(files.contains(&package.path().join("docs/README.md")), "{files:?}");
+
+        let mut broken = Vec::new();
+        for file in &files {
+            let name = file.strip_prefix(package.path()).unwrap().display();
+            for link in links(&read(file)) {
+                if let Err(reason) = check(file, &link) {
+                    broken.push(format!("{name}: {link}: {reason}"));
+                }
+            }
+        }
+        assert!(broken.is_empty(), "broken links:\n{}", broken.join("\n"));
+
+        // A target that is not packaged is still named, in a link to the repository or as a path.
+        let architecture = read(&package.path().join("ARCHITECTURE.md"));
+        assert!(architecture.contains("tests/goldens/dependencies.txt"));
     }
 }
 
