@@ -55,6 +55,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let data = installation.data;
     let Arguments { config, name, with_parent, drop_unsynced, .. } = arguments;
     let settings = settings::load(Some(&config))?;
+    process::announce_debug_build();
     let stop = Stop::listen()?;
     let orphaned = with_parent.then(parent_ends);
     let starting = format!("starting node {name}");

@@ -36,6 +36,15 @@ pub fn fail(error: &anyhow::Error) -> ExitCode {
     }
 }
 
+/// Tells whoever starts a server that this build is not for a real hotel.
+pub fn announce_debug_build() {
+    if globals::IS_DEBUG_BUILD {
+        println!(
+            "This is a debug build, for the demo and for tests. For a real hotel, build with `--release`."
+        );
+    }
+}
+
 /// Makes all files that this process creates readable by their owner only, including files that libraries create.
 pub fn keep_files_private() {
     rustix::process::umask(rustix::fs::Mode::from_bits_truncate(0o077));

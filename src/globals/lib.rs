@@ -12,6 +12,9 @@ use tracing_subscriber::Layer;
 use tracing_subscriber::filter::{FilterExt, Targets, filter_fn};
 use tracing_subscriber::prelude::*;
 
+/// Whether the program has the profile `dev`, which sets `debug-assertions` for this crate.
+pub const IS_DEBUG_BUILD: bool = cfg!(debug_assertions);
+
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -38,8 +38,6 @@ struct Crate {
     uses: BTreeSet<String>,
     /// Its dev-dependencies.
     tests: BTreeSet<String>,
-    /// Whether it enables the feature `testing` of a dependency outside its tests.
-    has_test_helpers: bool,
     /// Not if its library has turned them off.
     has_doc_tests: bool,
 }
@@ -56,13 +54,11 @@ fn crates() -> Vec<Crate> {
 fn read(package: &Value, root: &std::path::Path) -> Crate {
     let name = package["name"].as_str().unwrap().to_owned();
     let (mut uses, mut tests) = (BTreeSet::new(), BTreeSet::new());
-    let mut has_test_helpers = false;
     for dependency in package["dependencies"].as_array().unwrap() {
         let other = dependency["name"].as_str().unwrap().to_owned();
         if dependency["kind"] == "dev" {
             tests.insert(other)
         } else {
-            has_test_helpers |= dependency["features"].as_array().unwrap().contains(&"testing".into());
             uses.insert(other)
         };
     }
@@ -70,7 +66,7 @@ fn read(package: &Value, root: &std::path::Path) -> Crate {
     let folder = manifest.parent().unwrap().strip_prefix(root).unwrap().to_string_lossy().into_owned();
     let is_off = |target: &Value| target["kind"][0] == "lib" && target["doctest"] == false;
     let has_doc_tests = !package["targets"].as_array().unwrap().iter().any(is_off);
-    Crate { name, folder, uses, tests, has_test_helpers, has_doc_tests }
+    Crate { name, folder, uses, tests, has_doc_tests }
 }
 
 #[test]
@@ -107,8 +103,25 @@ fn the_client_of_commands_does_not_depend_on_the_server() {
 
 #[test]
 fn the_product_has_no_test_helpers() {
-    for one in crates().iter().filter(|one| !one.folder.starts_with("tests")) {
-        assert!(!one.has_test_helpers, "{} enables `testing`: only its dev-dependencies may", one.name);
+    let (mut files, helpers) = (Vec::new(), regex::Regex::new(r"testing(::| as |,|\})|::testing").unwrap());
+    for folder in ["actors", "nodes", "openapi", "src"] {
+        sources(&test_support::workspace().join(folder), &mut files);
+    }
+    for file in files {
+        let path = file.strip_prefix(test_support::workspace()).unwrap().with_extension("");
+        if path.iter().any(|name| name == "tests" || name == "testing") {
+            continue;
+        }
+        let text = std::fs::read_to_string(&file).unwrap();
+        let product = text
+            .split(
+                "#[cfg(test)]
+mod tests {",
+            )
+            .next()
+            .unwrap();
+        let mut code = product.lines().filter(|line| !line.trim_start().starts_with("//"));
+        assert_eq!(code.find(|line| helpers.is_match(line)), None, "{} uses a test bench", file.display());
     }
 }
 

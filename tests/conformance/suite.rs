@@ -70,14 +70,12 @@ fn assert_declared(parent: &Path, folder: &Path) {
     }
 }
 
-/// Otherwise `cargo run` and the tests would each compile most dependencies.
+/// Otherwise `cargo run` and the tests would each compile most libraries.
 #[test]
 fn the_program_and_the_tests_use_the_same_features() {
     let features = |selection: &str| -> BTreeSet<String> {
         let tree = cargo(&format!("tree --prefix none --format {{p}}:{{f}} {selection}"));
-        // The kernel's test benches are not in the program.
-        let own = |line: &str| line.trim_end_matches(" (*)").replace("):testing", "):");
-        tree.lines().map(own).collect()
+        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
     };
     let program = features("--edges normal,no-proc-macro");
     let tests = features("--edges normal,dev,no-proc-macro --workspace");

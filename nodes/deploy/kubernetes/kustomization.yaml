@@ -8,7 +8,7 @@ namespace: auberge
 images:
   - name: auberge
     newName: registry.example/auberge
-    newTag: "0.1.0"
+    newTag: "0.2.0"
 resources:
   - namespace.yaml
   - nodes.yaml

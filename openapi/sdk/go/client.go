@@ -10,7 +10,7 @@ import (
 )
 
 // Version is the version of this package.
-const Version = "0.1.0"
+const Version = "0.2.0"
 
 // Config says how to reach the API and as whom. Only URL is required: searching needs no credentials.
 type Config struct {

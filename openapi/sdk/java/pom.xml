@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>auberge</groupId>
   <artifactId>auberge-client</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <name>Auberge client</name>
   <description>Search hotels, book rooms, pay and cancel with the API of Auberge.</description>
   <licenses>

@@ -82,6 +82,7 @@ pub async fn run(mut arguments: Arguments) -> anyhow::Result<()> {
     if let Some(address) = arguments.http {
         settings.http.address = address;
     }
+    process::announce_debug_build();
     match arguments.nodes {
         Some(count) if count > 1 => local_cluster::run(&arguments, &installation.data, settings, count).await,
         _ => single_node(arguments, &installation.data, settings).await,

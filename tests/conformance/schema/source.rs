@@ -141,7 +141,8 @@ impl Source {
     fn add_unnamed(&mut self, path: &str, module: &mut Module, item: Item, folder: &Path) {
         match item {
             Item::Use(one) if is_released(&one.attrs) => module.import(&one.tree, Vec::new()),
-            Item::Mod(one) if is_released(&one.attrs) => {
+            // The kernel's test benches are compiled for a release, but not linked into it.
+            Item::Mod(one) if is_released(&one.attrs) && one.ident != "testing" => {
                 let (path, folder) = (format!("{path}::{}", one.ident), folder.join(one.ident.to_string()));
                 let file = Some(folder.with_extension("rs")).filter(|file| file.is_file());
                 match one.content {
@@ -259,7 +260,7 @@ impl Module {
 
 /// Whether a release has the item with these attributes.
 pub fn is_released(attributes: &[Attribute]) -> bool {
-    let unreleased = ["test", "debug_assertions", "feature = \"testing\""];
+    let unreleased = ["test", "debug_assertions"];
     !arguments(attributes, "cfg").iter().any(|condition| unreleased.contains(&condition.as_str()))
 }
 

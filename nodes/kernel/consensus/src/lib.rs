@@ -43,7 +43,7 @@ mod snapshot;
 mod start;
 mod state_machine;
 mod status;
-#[cfg(feature = "testing")]
+// Not behind a feature: the tests would then compile every service a second time. The linker leaves it out of the program.
 pub mod testing;
 mod types;
 mod vacuum;

@@ -31,7 +31,7 @@ mod scan;
 mod service;
 mod source;
 mod store_limit;
-#[cfg(feature = "testing")]
+// Not behind a feature: the tests would then compile every service a second time. The linker leaves it out of the program.
 pub mod testing;
 mod tree;
 mod turn;

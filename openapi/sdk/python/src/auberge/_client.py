@@ -15,7 +15,7 @@ from auberge._tokens import ClientCredentials
 from auberge._transport import AsyncTransport, Transport
 from auberge.errors import AubergeError
 
-VERSION = "0.1.0"
+VERSION = "0.2.0"
 """The version of this package."""
 
 SourceT = TypeVar("SourceT")

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class Auberge extends Groups {
     /** The version of this package. */
-    public static final String VERSION = "0.1.0";
+    public static final String VERSION = "0.2.0";
 
     private Auberge(Transport transport) {
         super(transport);
