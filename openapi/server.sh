@@ -5,7 +5,7 @@
 # Expects `root`, the folder of the repository, and tests/prerequisites/require.sh.
 
 start_server() {
-    require curl "run tests/prerequisites/install" has curl || exit 0
+    require curl "run tests/prerequisites/install" has curl
     program="$root/target/debug/auberge"
     if [ ! -x "$program" ]; then
         echo "target/debug/auberge is missing: run \`cargo build\` first" >&2

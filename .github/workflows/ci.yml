@@ -29,6 +29,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: git config --global --add safe.directory "$PWD"
+      - run: rustup component add clippy rustfmt
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 20
@@ -40,8 +41,8 @@ jobs:
           path: |
             /usr/local/cargo/registry
             target
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
-      - name: tests/run
+          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
+      - name: tests/run all
         run: .ci/run
       - name: tests/run long
         if: ${{ !cancelled() && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') }}

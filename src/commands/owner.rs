@@ -88,15 +88,25 @@ fn switch_to((user, group): Owner) -> rustix::io::Result<()> {
 mod tests {
     use super::*;
 
+    const PASSWD: &str = "auberge2:x:7:8::/:/bin/sh\nauberge:x:104:109::/var/lib/auberge:/usr/sbin/nologin\n";
+
     #[test]
     fn the_packages_user_gets_its_directory() {
-        let passwd = "auberge2:x:7:8::/:/bin/sh\nauberge:x:104:109::/var/lib/auberge:/usr/sbin/nologin\n";
         let data = tempfile::tempdir().unwrap();
-        assert_eq!(hand_over(&data.path().join("new"), passwd).unwrap(), Some((104, 109)));
+        assert_eq!(hand_over(&data.path().join("new"), PASSWD).unwrap(), Some((104, 109)));
         assert_eq!(hand_over(data.path(), "root:x:0:0::/root:/bin/sh").unwrap(), None);
-        let is_root = rustix::process::geteuid().is_root().then_some(());
-        let Some(()) = prerequisites::require("another user's files", "run as root", is_root) else { return };
-        hand_over(data.path(), passwd).unwrap();
-        assert_eq!(owner_of(data.path(), None), Some((104, 109)));
+    }
+
+    mod with_tools {
+        use super::*;
+
+        #[test]
+        fn the_packages_user_gets_a_directory_of_root() {
+            let is_root = rustix::process::geteuid().is_root().then_some(());
+            prerequisites::require("another user's files", "run as root", is_root);
+            let data = tempfile::tempdir().unwrap();
+            hand_over(data.path(), PASSWD).unwrap();
+            assert_eq!(owner_of(data.path(), None), Some((104, 109)));
+        }
     }
 }

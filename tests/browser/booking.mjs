@@ -95,7 +95,8 @@ export async function languages() {
   await page.goto(`${SERVER_URL}/`);
   const codes = await page.locator(".languages a").evaluateAll((links) => links.map((link) => link.lang));
   assert.deepEqual(codes, ["en", "de", "fr", "es", "it", "nl", "pt-PT", "pt", "ja", "ar"]);
-  for (const code of codes) {
+  // Arabic is the one that is written from right to left.
+  for (const code of process.env.ALL_VIEWS ? codes : ["ar"]) {
     await page.goto(`${SERVER_URL}/`);
     await page.locator(`.languages a[lang=${code}]`).click();
     await check(code);

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{AcmeServer, S3Server, SmtpServer, Stay, StripeServer, TestServer, eventually};
 
-use super::{browser, journey, play_demo, run};
+use super::{journey, play_in, run};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss() {
@@ -13,11 +13,6 @@ async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss()
         SmtpServer::open(true),
         S3Server::open()
     );
-    let (Some(authority), Some(bank), Some(post), Some(bucket), Some(_)) =
-        (authority, bank, post, bucket, browser())
-    else {
-        return;
-    };
     let plan =
         TestServer::plan().hotels(vec![]).argument("--domain=localhost").variables(authority.variables());
     let plan =
@@ -25,7 +20,7 @@ async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss()
     let mut server =
         plan.variable("AUBERGE_MAIL__ROOT_CA", post.certificate().to_string_lossy()).open().await;
     let url = server.url.replace("http://127.0.0.1", "https://localhost");
-    let Some(mut journey) = journey("setUp", &url, server.path()) else { return };
+    let mut journey = journey("setUp", &url, server.path());
     journey.envs([
         ("SET_UP_LINK", server.set_up_link()),
         ("BANK_URL", bank.url()),
@@ -94,17 +89,14 @@ async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss()
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_demo_goes_from_the_sandbox_to_test_keys_and_to_live_keys() {
-    let Some(bank) = StripeServer::open().await else { return };
-    play_demo("goLive", &bank.url()).await;
+    let bank = StripeServer::open().await;
+    play_in(TestServer::plan().demo(), "goLive", &bank.url()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_node_applies_the_settings_that_were_saved_on_one() {
-    if browser().is_none() {
-        return;
-    }
     let server = TestServer::plan().argument("--nodes=3").open().await;
-    let Some(mut journey) = journey("clusterSettings", &server.url, server.path()) else { return };
+    let mut journey = journey("clusterSettings", &server.url, server.path());
     journey.env("SET_UP_LINK", server.set_up_link());
     run(journey);
     for node in ["n1", "n2", "n3"].map(|name| server.data.join(name).join("node.json")) {

@@ -1,10 +1,8 @@
-//! Browser tests: headless Chromium, controlled by `journeys.mjs` with playwright-core. `tests/run` installs both; without them
-//! these tests are skipped. With `ALL_VIEWS=1`, every page is checked at both widths in both colour schemes, and saved to
-//! `target/screenshots`.
+//! Browser tests: headless Chromium, controlled by `journeys.mjs` with playwright-core. With `ALL_VIEWS=1`, every page is checked at
+//! both widths in both colour schemes, and saved to `target/screenshots`.
 
 mod live;
 
-use std::path::PathBuf;
 use std::process::Command;
 
 use domain::input::HotelInput;
@@ -22,9 +20,12 @@ async fn play(journey: &str) {
     play_on(TestServer::plan(), journey, "").await;
 }
 
-/// The same with the whole demo, which takes long to load and to check.
-async fn play_demo(journey: &str, bank_url: &str) {
-    play_in(TestServer::plan().demo(), journey, bank_url).await;
+/// The same, but `ALL_VIEWS` gets the whole demo, which takes long to load and to check.
+async fn play_sample_or_demo(journey: &str) {
+    match std::env::var_os("ALL_VIEWS") {
+        Some(_) => play_in(TestServer::plan().demo(), journey, "").await,
+        None => play(journey).await,
+    }
 }
 
 /// The demo's hotels in the [`CITIES`], as lines of an import. An import cannot mark them as demo hotels.
@@ -39,15 +40,9 @@ fn city_hotels() -> Vec<Value> {
     hotels.iter().map(line).collect()
 }
 
-/// Node.js, Chromium and the folder with playwright-core, if they are installed.
-fn browser() -> Option<(PathBuf, PathBuf, PathBuf)> {
-    let (node, packages) = prerequisites::node()?;
-    Some((node, prerequisites::program("chromium")?, packages))
-}
-
 /// The command that runs a journey; the files of the browser are in `directory`.
-fn journey(name: &str, url: &str, directory: &std::path::Path) -> Option<Command> {
-    let (node, chromium, tools) = browser()?;
+fn journey(name: &str, url: &str, directory: &std::path::Path) -> Command {
+    let ((node, tools), chromium) = (prerequisites::node(), prerequisites::program("chromium"));
     let mut command = Command::new(node);
     command
         .arg(workspace().join("tests/browser/journeys.mjs"))
@@ -58,7 +53,7 @@ fn journey(name: &str, url: &str, directory: &std::path::Path) -> Option<Command
         .env("SCREENSHOTS", workspace().join("target/screenshots"))
         .env("CHROMIUM", chromium)
         .env("TOOLS", tools);
-    Some(command)
+    command
 }
 
 fn run(mut journey: Command) {
@@ -76,13 +71,10 @@ async fn play_on(plan: Plan, name: &str, bank_url: &str) {
 
 /// The same with the hotels of the plan only.
 async fn play_in(plan: Plan, name: &str, bank_url: &str) {
-    if browser().is_none() {
-        return;
-    }
     let server = plan.open().await;
     // Search gets the imported hotels through the outboxes.
     server.wait_until_outboxes_empty().await;
-    let Some(mut journey) = journey(name, &server.url, server.path()) else { return };
+    let mut journey = journey(name, &server.url, server.path());
     journey
         .env("BANK_URL", bank_url)
         .env("SET_UP_LINK", server.set_up_link())
@@ -101,7 +93,7 @@ async fn play_in(plan: Plan, name: &str, bank_url: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_guest_without_an_account_books_pays_and_cancels() {
-    play_demo("guest", "").await;
+    play_sample_or_demo("guest").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -130,8 +122,8 @@ async fn a_guest_chooses_a_hotel_and_dates() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_pages_fit_a_small_screen_in_every_language() {
-    play_demo("languages", "").await;
+async fn the_pages_fit_a_small_screen() {
+    play_sample_or_demo("languages").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -202,13 +194,10 @@ async fn a_hotel_has_its_own_site_and_a_widget_for_others() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_manager_connects_a_channel_manager_gets_a_booking_and_sees_a_failure() {
-    if browser().is_none() {
-        return;
-    }
     let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
     let plan = TestServer::plan().hotels(vec![]).variable("AUBERGE_CHANNELS__BEDS24_URL", beds24.api_url());
     let server = plan.open().await;
-    let Some(mut journey) = journey("channelManager", &server.url, server.path()) else { return };
+    let mut journey = journey("channelManager", &server.url, server.path());
     journey
         .env("BEDS24_URL", beds24.url())
         .env("OUTBOX", server.data.join("outbox"))
@@ -230,7 +219,7 @@ async fn everything_works_without_javascript() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_card_is_entered_in_the_field_of_the_bank() {
-    let Some(bank) = StripeServer::open().await else { return };
+    let bank = StripeServer::open().await;
     play_on(bank.server(), "stripe", &bank.url()).await;
     let charged = bank.intents().await.into_iter().filter(|intent| intent["status"] == "succeeded").count();
     assert_eq!(charged, 1, "the booking is charged once");
@@ -239,13 +228,10 @@ async fn a_card_is_entered_in_the_field_of_the_bank() {
 /// An operator moves a group, drains a node, loses one, restores it, and makes a backup, watching the page.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_drains_a_node_loses_one_and_makes_a_backup() {
-    if browser().is_none() {
-        return;
-    }
     let server = TestServer::plan().argument("--nodes=3").open().await;
     let port: u16 = server.url.rsplit(':').next().unwrap().parse().unwrap();
     let second = format!("http://127.0.0.1:{}", port + 1);
-    let Some(mut journey) = journey("failover", &second, server.path()) else { return };
+    let mut journey = journey("failover", &second, server.path());
     run({
         journey.env("ADMIN", server.data.join("admin.json"));
         journey
@@ -256,11 +242,8 @@ async fn an_operator_drains_a_node_loses_one_and_makes_a_backup() {
 async fn the_tour_of_a_cluster_opens_hotels_and_books_before_and_after_a_failure() {
     let readme = std::fs::read_to_string(workspace().join("README.md")).unwrap();
     assert!(readme.contains("serve --nodes 4"), "the README's tour has another number of nodes");
-    if browser().is_none() {
-        return;
-    }
     let server = TestServer::plan().demo().argument("--nodes=4").open().await;
-    let Some(mut journey) = journey("tour", &server.url, server.path()) else { return };
+    let mut journey = journey("tour", &server.url, server.path());
     journey.env("ADMIN", server.data.join("admin.json"));
     run(journey);
 }
@@ -268,9 +251,6 @@ async fn the_tour_of_a_cluster_opens_hotels_and_books_before_and_after_a_failure
 /// A restore has lost two paid bookings. A colleague resolves one of them while the operator has the list open.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_refunds_lost_bookings() {
-    if browser().is_none() {
-        return;
-    }
     let bank = SharedBank::open().await;
     let mut original = bank.server().open().await;
     let (partner, hotel) = (original.booker().await, original.hotel_id("river").await);
@@ -297,7 +277,7 @@ async fn an_operator_refunds_lost_bookings() {
         (found["items"].as_array()?.iter().filter(is_lost).count() == 2).then_some(())
     })
     .await;
-    let Some(mut journey) = journey("lostBookings", &restored.url, restored.path()) else { return };
+    let mut journey = journey("lostBookings", &restored.url, restored.path());
     journey.env("ADMIN", restored.data.join("admin.json"));
     run(journey);
     assert_eq!(bank.count("refunds").await, 1);
@@ -305,9 +285,6 @@ async fn an_operator_refunds_lost_bookings() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_retries_a_failed_refund() {
-    if browser().is_none() {
-        return;
-    }
     let server = TestServer::plan().open().await;
     let (partner, admin) = (server.booker().await, server.admin().await);
     let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
@@ -320,7 +297,7 @@ async fn an_operator_retries_a_failed_refund() {
         admin.get("/v1/payments?needs_attention=true").await.json()["items"].get(0).map(|_| ())
     })
     .await;
-    let Some(mut journey) = journey("failedRefund", &server.url, server.path()) else { return };
+    let mut journey = journey("failedRefund", &server.url, server.path());
     journey.env("ADMIN", server.data.join("admin.json"));
     run(journey);
 }
@@ -328,13 +305,10 @@ async fn an_operator_retries_a_failed_refund() {
 /// An operator sees the cluster, lets another node lead, and still sees it without a quorum.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_moves_a_leader_and_sees_an_outage() {
-    if browser().is_none() {
-        return;
-    }
     let mut cluster = Cluster::plan(3).hotels(vec![]).open().await;
     cluster.wait_until_healthy().await;
     let play = |cluster: &Cluster, name: &str| {
-        let Some(mut journey) = journey(name, &cluster.url("n1"), cluster.path()) else { return };
+        let mut journey = journey(name, &cluster.url("n1"), cluster.path());
         run({
             journey.env("ADMIN", cluster.admin_file());
             journey

@@ -16,13 +16,6 @@ pub fn book_journeys(cluster: &Cluster, node: &str) -> Value {
     runtime.block_on(generate(options, cluster.admin_file(), &cluster.url(node)))
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_load_books_through_the_checkout_page() {
-    let server = TestServer::open().await;
-    generate("--mix checkout --connections 2 --count 4", &server.data.join("admin.json"), &server.url).await;
-    server.mail("guest@load.example", "is confirmed").await;
-}
-
 /// Runs the load generator, checks that all its requests succeed, and returns the report.
 async fn generate(options: &str, admin: &Path, url: &str) -> Value {
     let common = ["auberge-load", "--seconds", "400", "--admin", admin.to_str().unwrap(), "--url", url];
@@ -37,4 +30,17 @@ async fn generate(options: &str, admin: &Path, url: &str) -> Value {
     assert_eq!([&report["failed"], &report["refused"]], [0, 0], "requests failed: {report:#}");
     assert!(report["successes"].as_u64() > Some(0), "{report:#}");
     report
+}
+
+mod long {
+    use super::*;
+
+    /// Only the benchmark uses this mix.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_load_books_through_the_checkout_page() {
+        let server = TestServer::open().await;
+        generate("--mix checkout --connections 2 --count 4", &server.data.join("admin.json"), &server.url)
+            .await;
+        server.mail("guest@load.example", "is confirmed").await;
+    }
 }

@@ -34,110 +34,7 @@ struct Release {
 const THIS: Release = Release { vat: 1963, label: "Net total", has_repaired_rooms: false };
 const NEXT: Release = Release { vat: 1962, label: "Total before VAT", has_repaired_rooms: true };
 
-#[test]
-fn the_patch_applies() {
-    let mut git = Command::new("git");
-    let ran = Ran::of(git.args(["apply", "--check", PATCH]).current_dir(test_support::workspace()));
-    assert_eq!(ran.code, Some(0), "update {PATCH}: {}", ran.err);
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a second build: part of `tests/run long`"]
-async fn a_machine_is_upgraded_by_a_restore_and_by_a_restart_and_is_taken_back() {
-    let Some(next) = next_release() else { return };
-    let (this, scratch) = (test_support::binary(), tempfile::tempdir().unwrap());
-    let Some(recording) = Recording::make(&this, &scratch.path().join("own")).await else { return };
-    let (expected, files) = (&recording.expected, recording.unpack());
-    assert_next_release_would_differ(expected);
-
-    assert_fails(files.restore(&next, &files.target(), "shipped", &[]).0, "--full-only");
-    let (restore, restored) = files.restore(&next, &files.full_backup(), "full", &[]);
-    restore.done();
-    assert_machine_serves(&next, &restored, expected, &NEXT).await;
-
-    let data = files.data();
-    assert_machine_serves(&next, &data, expected, &NEXT).await;
-    Ran::of(Command::new(&next).args(["upgrade", "--undo", "--yes", "--data"]).arg(&data)).done();
-    assert_machine_serves(&this, &data, expected, &THIS).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a second build: part of `tests/run long`"]
-async fn a_restore_refuses_the_changed_rule_without_a_new_number() {
-    let Some(next) = next_release() else { return };
-    let folder = tempfile::tempdir().unwrap();
-    let plan = TestServer::plan().program(&next).variables(to_folder(folder.path()));
-    let mut server = plan.variable(OLD_ROUNDING, "1").hotels(Vec::new()).open().await;
-    let admin = server.admin().await;
-    shipped(&admin).await;
-    assert_eq!(invoice(&admin, &new_hotel(&admin).await).await["vat"][0]["amount"], THIS.vat);
-    shipped(&admin).await;
-    server.stop();
-
-    let (target, key) = (folder.path().to_str().unwrap(), server.data.join("cluster.key"));
-    let drill = ["backup", "verify", target, "--key", key.to_str().unwrap(), "--drill"];
-    server.auberge(&drill).done();
-    server.set_variables(&[]);
-    for command in [&drill[..], &["restore", target, "--key", key.to_str().unwrap(), "--data", "copy"]] {
-        assert_fails(server.auberge(command), "reservations/0: this program computes other writes");
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a second build: part of `tests/run long`"]
-async fn a_cluster_is_upgraded_under_load_and_then_finds_the_changed_rule_without_a_new_number() {
-    let Some(next) = next_release() else { return };
-    let Some(past) = Past::prepare().await else { return };
-    let node = NodePlan { variables: past.variables(), ..NodePlan::default() };
-    let plan = ["n1", "n2", "n3"].iter().fold(Cluster::plan(3), |plan, name| plan.node(name, node.clone()));
-    let mut cluster = plan.hotels(Vec::new()).open().await;
-    let expected = past.play(&Site::of_cluster(&cluster)).await;
-    assert_next_release_would_differ(&expected);
-    let hotel = new_hotel(&cluster.admin("n1").await).await;
-    let load = Load::begin(&cluster, &hotel).await;
-    load.wait_for_more().await;
-
-    let begun = begin_upgrade(&cluster, Some(&next), &[]).await;
-    assert!(begun.contains("Now restart n1, n2, n3"), "{begun}");
-    restart(&mut cluster, "n3", &next);
-    let has_restarted =
-        |state: &Value| state["nodes_to_restart"] == json!(["n1", "n2"]) && state["nodes"][2]["up"] == true;
-    wait_for_upgrade(&cluster, "n3 to run the new rules", has_restarted).await;
-    cluster.kill("n3");
-    restart(&mut cluster, "n1", &next);
-    restart(&mut cluster, "n2", &next);
-    wait_for_upgrade(&cluster, "the completion", |state| state["last"].is_object()).await;
-    load.wait_for_more().await;
-    cluster.launch("n3");
-    cluster.wait_until_healthy().await;
-    load.end().await;
-
-    // The node that was killed has migrated later than the others.
-    for group in ["reservations/0", "reservations/1"] {
-        cluster.lead(group, "n3").await;
-    }
-    let admin = cluster.admin("n1").await;
-    assert_serves(&admin, &expected, &hotel, &NEXT).await;
-    cluster.wait_until_outboxes_empty("n1").await;
-    Ran::of(&mut cluster.operator_command("n1", Some(&next), &["check"])).done();
-
-    cluster.set_variables("n3", [past.variables(), vec![(OLD_ROUNDING.to_owned(), "1".to_owned())]].concat());
-    restart(&mut cluster, "n3", &next);
-    cluster.wait_until_healthy().await;
-    cluster.lead("reservations/0", "n1").await;
-    eventually("the status to name the replica", || async {
-        // Each time, because a replica that has not agreed with the others before is replaced.
-        invoice(&admin, &hotel).await;
-        let attention = cluster.status(&admin).await?["attention"].to_string();
-        (attention.contains("a replica of reservations/0") && attention.contains("has computed other writes"))
-            .then_some(())
-    })
-    .await;
-    cluster.wait_for_log("n3", "differs from the others").await;
-    assert_eq!(invoice(&admin, &hotel).await["vat"][0]["amount"], NEXT.vat, "the rule of the majority");
-}
-
-fn next_release() -> Option<PathBuf> {
+fn next_release() -> PathBuf {
     let next = test_support::workspace().join("target/tools/bin/auberge-next");
     prerequisites::require("the next release", "run tests/run next-release", next.is_file().then_some(next))
 }
@@ -190,7 +87,7 @@ async fn assert_serves(admin: &Caller, expected: &Expected, hotel: &str, release
     let invoice = invoice(admin, hotel).await;
     assert_eq!(invoice["vat"][0]["amount"], release.vat, "{invoice}");
     let file = admin.get(&format!("/v1/invoices/{}/invoice.pdf", text(&invoice["id"]))).await.expect(200);
-    let words = pdf_text(&file.bytes).expect("the tools for PDF files");
+    let words = pdf_text(&file.bytes);
     assert!(words.split_whitespace().collect::<Vec<_>>().join(" ").contains(release.label), "{words}");
 }
 
@@ -285,5 +182,118 @@ async fn post(nodes: &[Caller], mut nth: usize, path: &str, body: &Value, key: &
             Ok(_) | Err(_) => nth += 1,
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
+    }
+}
+
+mod with_tools {
+    use super::*;
+
+    #[test]
+    fn the_patch_applies() {
+        let mut git = Command::new(prerequisites::program("git"));
+        let ran = Ran::of(git.args(["apply", "--check", PATCH]).current_dir(test_support::workspace()));
+        assert_eq!(ran.code, Some(0), "update {PATCH}: {}", ran.err);
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs a second build: part of `tests/run long`"]
+    async fn a_machine_is_upgraded_by_a_restore_and_by_a_restart_and_is_taken_back() {
+        let next = next_release();
+        let (this, scratch) = (test_support::binary(), tempfile::tempdir().unwrap());
+        let recording = Recording::make(&this, &scratch.path().join("own")).await;
+        let (expected, files) = (&recording.expected, recording.unpack());
+        assert_next_release_would_differ(expected);
+
+        assert_fails(files.restore(&next, &files.target(), "shipped", &[]).0, "--full-only");
+        let (restore, restored) = files.restore(&next, &files.full_backup(), "full", &[]);
+        restore.done();
+        assert_machine_serves(&next, &restored, expected, &NEXT).await;
+
+        let data = files.data();
+        assert_machine_serves(&next, &data, expected, &NEXT).await;
+        Ran::of(Command::new(&next).args(["upgrade", "--undo", "--yes", "--data"]).arg(&data)).done();
+        assert_machine_serves(&this, &data, expected, &THIS).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs a second build: part of `tests/run long`"]
+    async fn a_restore_refuses_the_changed_rule_without_a_new_number() {
+        let next = next_release();
+        let folder = tempfile::tempdir().unwrap();
+        let plan = TestServer::plan().program(&next).variables(to_folder(folder.path()));
+        let mut server = plan.variable(OLD_ROUNDING, "1").hotels(Vec::new()).open().await;
+        let admin = server.admin().await;
+        shipped(&admin).await;
+        assert_eq!(invoice(&admin, &new_hotel(&admin).await).await["vat"][0]["amount"], THIS.vat);
+        shipped(&admin).await;
+        server.stop();
+
+        let (target, key) = (folder.path().to_str().unwrap(), server.data.join("cluster.key"));
+        let drill = ["backup", "verify", target, "--key", key.to_str().unwrap(), "--drill"];
+        server.auberge(&drill).done();
+        server.set_variables(&[]);
+        for command in [&drill[..], &["restore", target, "--key", key.to_str().unwrap(), "--data", "copy"]] {
+            assert_fails(server.auberge(command), "reservations/0: this program computes other writes");
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs a second build: part of `tests/run long`"]
+    async fn a_cluster_is_upgraded_under_load_and_then_finds_the_changed_rule_without_a_new_number() {
+        let next = next_release();
+        let past = Past::prepare().await;
+        let node = NodePlan { variables: past.variables(), ..NodePlan::default() };
+        let plan =
+            ["n1", "n2", "n3"].iter().fold(Cluster::plan(3), |plan, name| plan.node(name, node.clone()));
+        let mut cluster = plan.hotels(Vec::new()).open().await;
+        let expected = past.play(&Site::of_cluster(&cluster)).await;
+        assert_next_release_would_differ(&expected);
+        let hotel = new_hotel(&cluster.admin("n1").await).await;
+        let load = Load::begin(&cluster, &hotel).await;
+        load.wait_for_more().await;
+
+        let begun = begin_upgrade(&cluster, Some(&next), &[]).await;
+        assert!(begun.contains("Now restart n1, n2, n3"), "{begun}");
+        restart(&mut cluster, "n3", &next);
+        let has_restarted = |state: &Value| {
+            state["nodes_to_restart"] == json!(["n1", "n2"]) && state["nodes"][2]["up"] == true
+        };
+        wait_for_upgrade(&cluster, "n3 to run the new rules", has_restarted).await;
+        cluster.kill("n3");
+        restart(&mut cluster, "n1", &next);
+        restart(&mut cluster, "n2", &next);
+        wait_for_upgrade(&cluster, "the completion", |state| state["last"].is_object()).await;
+        load.wait_for_more().await;
+        cluster.launch("n3");
+        cluster.wait_until_healthy().await;
+        load.end().await;
+
+        // The node that was killed has migrated later than the others.
+        for group in ["reservations/0", "reservations/1"] {
+            cluster.lead(group, "n3").await;
+        }
+        let admin = cluster.admin("n1").await;
+        assert_serves(&admin, &expected, &hotel, &NEXT).await;
+        cluster.wait_until_outboxes_empty("n1").await;
+        Ran::of(&mut cluster.operator_command("n1", Some(&next), &["check"])).done();
+
+        cluster.set_variables(
+            "n3",
+            [past.variables(), vec![(OLD_ROUNDING.to_owned(), "1".to_owned())]].concat(),
+        );
+        restart(&mut cluster, "n3", &next);
+        cluster.wait_until_healthy().await;
+        cluster.lead("reservations/0", "n1").await;
+        eventually("the status to name the replica", || async {
+            // Each time, because a replica that has not agreed with the others before is replaced.
+            invoice(&admin, &hotel).await;
+            let attention = cluster.status(&admin).await?["attention"].to_string();
+            (attention.contains("a replica of reservations/0")
+                && attention.contains("has computed other writes"))
+            .then_some(())
+        })
+        .await;
+        cluster.wait_for_log("n3", "differs from the others").await;
+        assert_eq!(invoice(&admin, &hotel).await["vat"][0]["amount"], NEXT.vat, "the rule of the majority");
     }
 }

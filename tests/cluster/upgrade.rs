@@ -205,18 +205,6 @@ async fn a_service_is_upgraded_alone() {
     upgrade_pdf(None).await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a second build: part of `tests/run long`"]
-async fn a_service_is_upgraded_alone_on_a_node_that_has_no_other() {
-    let program = test_support::workspace().join("target/tools/bin/auberge-pdf");
-    let found = program.is_file().then_some(program);
-    if let Some(program) =
-        prerequisites::require("the build with one service", "run tests/run one-service", found)
-    {
-        upgrade_pdf(Some(program)).await;
-    }
-}
-
 /// Upgrades the one node that runs `pdf`, optionally to a program that has no other service.
 async fn upgrade_pdf(pdf_only: Option<PathBuf>) {
     let settings = "[services.pdf]\nonly_on = [\"documents\"]\nreplicas = 1\n\n";
@@ -254,4 +242,18 @@ async fn upgrade_pdf(pdf_only: Option<PathBuf>) {
     history.wait_for_operations(MEANWHILE).await;
     assert_eq!(history.refusals(), BTreeMap::new(), "bookings do not pause");
     history.end(&cluster).await;
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs a second build: part of `tests/run long`"]
+    async fn a_service_is_upgraded_alone_on_a_node_that_has_no_other() {
+        let program = test_support::workspace().join("target/tools/bin/auberge-pdf");
+        let found = program.is_file().then_some(program);
+        let program =
+            prerequisites::require("the build with one service", "run tests/run one-service", found);
+        upgrade_pdf(Some(program)).await;
+    }
 }

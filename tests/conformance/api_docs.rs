@@ -69,8 +69,15 @@ async fn size(anyone: &Caller, path: &str) -> usize {
 }
 
 #[tokio::test]
-async fn pages_have_live_links_no_foreign_content_and_a_small_size() {
+async fn the_server_has_the_whole_documentation_of_its_api() {
     let server = TestServer::plan().hotels(vec![]).open().await;
+    pages_have_live_links_no_foreign_content_and_a_small_size(&server).await;
+    the_viewer_comes_from_the_server_and_may_only_add_inline_styles(&server).await;
+    the_uri_of_every_problem_type_leads_to_its_explanation(&server).await;
+    llms_txt_lists_pages_that_exist(&server).await;
+}
+
+async fn pages_have_live_links_no_foreign_content_and_a_small_size(server: &TestServer) {
     let anyone = server.anyone();
     let pages = crawl(&anyone).await;
     assert!(pages.len() > 90, "{} pages", pages.len());
@@ -106,9 +113,7 @@ async fn pages_have_live_links_no_foreign_content_and_a_small_size() {
     assert!(operation_links > 100, "{operation_links} links to operations");
 }
 
-#[tokio::test]
-async fn the_viewer_comes_from_the_server_and_may_only_add_inline_styles() {
-    let server = TestServer::plan().hotels(vec![]).open().await;
+async fn the_viewer_comes_from_the_server_and_may_only_add_inline_styles(server: &TestServer) {
     let anyone = server.anyone();
     let home = anyone.get("/docs").await.expect(200);
     let viewer = anyone.get(VIEWER).await.expect(200);
@@ -126,9 +131,7 @@ async fn the_viewer_comes_from_the_server_and_may_only_add_inline_styles() {
     assert!((FIRST_LOAD_MAX..VIEWER_LOAD_MAX).contains(&load), "the viewer has {load} bytes");
 }
 
-#[tokio::test]
-async fn the_uri_of_every_problem_type_leads_to_its_explanation() {
-    let server = TestServer::plan().hotels(vec![]).open().await;
+async fn the_uri_of_every_problem_type_leads_to_its_explanation(server: &TestServer) {
     let anyone = server.anyone();
     let document = anyone.get("/openapi.json").await.expect(200).json();
     let types = &document["components"]["schemas"]["Problem"]["properties"]["type"]["x-extensible-enum"];
@@ -145,9 +148,7 @@ async fn the_uri_of_every_problem_type_leads_to_its_explanation() {
     anyone.get("/docs/problems/none-such").await.problem(404, "not-found");
 }
 
-#[tokio::test]
-async fn llms_txt_lists_pages_that_exist() {
-    let server = TestServer::plan().hotels(vec![]).open().await;
+async fn llms_txt_lists_pages_that_exist(server: &TestServer) {
     let anyone = server.anyone();
     let text = anyone.get("/llms.txt").await.expect(200).text();
     // The form of llmstxt.org: a title, a summary as a quote, and sections with lists of links.

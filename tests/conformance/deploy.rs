@@ -49,18 +49,6 @@ fn alerts_and_the_dashboard_use_metrics_that_exist() {
 }
 
 #[test]
-fn each_alert_is_raised_by_its_condition_only() {
-    let folder = test_support::workspace().join("nodes/deploy/prometheus");
-    let Some(promtool) = prerequisites::program("promtool") else { return };
-    let tested = Command::new(promtool)
-        .args(["test", "rules", "alerts_test.yml"])
-        .current_dir(folder)
-        .output()
-        .unwrap();
-    assert!(tested.status.success(), "{}", String::from_utf8_lossy(&[tested.stdout, tested.stderr].concat()));
-}
-
-#[test]
 fn each_alert_is_tested_and_explained() {
     let deploy = test_support::workspace().join("nodes/deploy");
     let alerts = words(r"- alert: (\w+)", &read(&deploy.join("prometheus/alerts.yml")));
@@ -79,20 +67,42 @@ fn output(command: &mut Command) -> String {
     String::from_utf8(ran.stdout).unwrap()
 }
 
-#[test]
-fn the_program_prints_the_notices_of_all_its_dependencies() {
-    let folder = test_support::workspace().join("nodes/deploy/notices");
-    let file = folder.join("program.txt");
-    let built_in = read(&file) + &read(&folder.join("scalar.txt"));
-    golden(&file, &output(Command::new(folder.join("generate")).arg("program")));
-    let printed = output(Command::new(env!("CARGO_BIN_EXE_auberge")).arg("licenses"));
-    assert!(printed == built_in, "`auberge licenses` does not print the two files");
-    for part in ["\nopenraft 0.", "\nvue 3.", "htmx", "Noto", "Fraunces", "GeoNames", "Django"] {
-        assert!(printed.contains(part), "{part} is missing");
-    }
-}
+mod with_tools {
+    use super::*;
 
-#[test]
-fn the_sdks_and_the_docs_have_the_projects_address() {
-    output(Command::new(test_support::workspace().join("nodes/deploy/address")).arg("check"));
+    #[test]
+    fn each_alert_is_raised_by_its_condition_only() {
+        let folder = test_support::workspace().join("nodes/deploy/prometheus");
+        let promtool = prerequisites::program("promtool");
+        let tested = Command::new(promtool)
+            .args(["test", "rules", "alerts_test.yml"])
+            .current_dir(folder)
+            .output()
+            .unwrap();
+        assert!(
+            tested.status.success(),
+            "{}",
+            String::from_utf8_lossy(&[tested.stdout, tested.stderr].concat())
+        );
+    }
+
+    #[test]
+    fn the_program_prints_the_notices_of_all_its_dependencies() {
+        prerequisites::program("python3");
+        let folder = test_support::workspace().join("nodes/deploy/notices");
+        let file = folder.join("program.txt");
+        let built_in = read(&file) + &read(&folder.join("scalar.txt"));
+        golden(&file, &output(Command::new(folder.join("generate")).arg("program")));
+        let printed = output(Command::new(env!("CARGO_BIN_EXE_auberge")).arg("licenses"));
+        assert!(printed == built_in, "`auberge licenses` does not print the two files");
+        for part in ["\nopenraft 0.", "\nvue 3.", "htmx", "Noto", "Fraunces", "GeoNames", "Django"] {
+            assert!(printed.contains(part), "{part} is missing");
+        }
+    }
+
+    #[test]
+    fn the_sdks_and_the_docs_have_the_projects_address() {
+        prerequisites::program("python3");
+        output(Command::new(test_support::workspace().join("nodes/deploy/address")).arg("check"));
+    }
 }

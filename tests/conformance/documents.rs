@@ -140,11 +140,11 @@ fn problem_types_are_those_that_clients_know() {
 #[tokio::test]
 async fn the_server_serves_the_documents_that_the_binary_writes() {
     let server = test_support::TestServer::plan().hotels(vec![]).open().await;
+    let written = documents();
     for service in SERVICES {
         let served = server.anyone().get(&format!("/openapi/{service}.json")).await.expect(200).json();
-        let (_, printed) =
-            documents().into_iter().find(|(name, _)| *name == format!("{service}.json")).unwrap();
-        let printed: Value = serde_json::from_str(&printed).unwrap();
+        let (_, printed) = written.iter().find(|(name, _)| *name == format!("{service}.json")).unwrap();
+        let printed: Value = serde_json::from_str(printed).unwrap();
         assert_eq!(served["paths"], printed["paths"], "{service}");
     }
     for page in ["/openapi.json", "/docs", "/healthz", "/readyz", "/metrics"] {

@@ -1,5 +1,7 @@
 //! Folders of a crate must not import each other in a cycle. A folder and its subfolders may: a parent gathers its
 //! children, and a child uses what its parent shares.
+//!
+//! Deliberately absent: the files at the top of a crate, so a cycle through one of them is missed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

@@ -46,7 +46,8 @@ pub fn resolved(value: &Value) -> &Value {
 
 impl Operation {
     pub fn named(name: &str) -> Self {
-        operations().into_iter().find(|one| one.name == name).unwrap_or_else(|| panic!("no operation {name}"))
+        static ALL: LazyLock<Vec<Operation>> = LazyLock::new(operations);
+        ALL.iter().find(|one| one.name == name).unwrap_or_else(|| panic!("no operation {name}")).clone()
     }
 
     pub fn parameters(&self) -> impl Iterator<Item = &'static Value> + use<> {

@@ -26,15 +26,21 @@ async fn a_second_process_on_the_same_directory_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_local_cluster_offers_the_set_up_again_and_is_checked_with_an_empty_node() {
+async fn a_local_cluster_offers_the_set_up_again_and_is_checked_while_stopped() {
     let mut server = TestServer::plan().argument("--nodes=3").hotels(Vec::new()).open().await;
     server.stop();
     server.start().await;
     server.anyone().get(&server.set_up_link().replace(&server.url, "")).await.expect(200);
 
     server.stop();
+    let data = server.data.display().to_string();
+    let checked = server.auberge(&["check", "--data", &data]).done();
+    assert!(checked.contains("no invariant violated"), "{checked}");
+    let doctor = server.auberge(&["doctor", "--data", &data]);
+    assert!(doctor.out.contains("none is stopped or damaged"), "{}{}", doctor.out, doctor.err);
+
     fs::create_dir(server.data.join("n4")).unwrap();
-    let checked = server.auberge(&["check", "--data", &server.data.to_string_lossy()]);
+    let checked = server.auberge(&["check", "--data", &data]);
     assert_eq!(checked.code, Some(3), "{checked:?}");
 }
 

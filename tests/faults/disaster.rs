@@ -13,7 +13,7 @@ use crate::faults::shipping::{shipped, to_folder};
 use crate::faults::text;
 
 async fn lose_everything(nodes: u16) {
-    let Some(mut bucket) = S3Server::open().await else { return };
+    let mut bucket = S3Server::open().await;
     let bank = SharedBank::open().await;
     let mut server =
         bank.server().variables(bucket.variables()).argument(&format!("--nodes={nodes}")).open().await;
@@ -107,76 +107,6 @@ async fn lose_everything(nodes: u16) {
     assert_eq!(admin.check().await.expect(200).json()["violations"], serde_json::json!([]));
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_machine_comes_back_from_the_bucket() {
-    lose_everything(1).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_nodes_come_back_from_the_bucket() {
-    lose_everything(3).await;
-}
-
-/// Nodes that a supervisor has started again on empty disks, and nodes that are started after the restore.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
-    let Some(bucket) = S3Server::open().await else { return };
-    let (names, node) =
-        (["n1", "n2", "n3"], NodePlan { variables: bucket.variables(), ..NodePlan::default() });
-    let mut cluster =
-        names.into_iter().fold(Cluster::plan(3), |plan, name| plan.node(name, node.clone())).open().await;
-    let shipper = text(&shipped(&cluster.admin("n1").await).await["node"]).to_owned();
-    let survivor = cluster.others(&shipper).remove(0);
-    cluster.kill(&shipper);
-    let admin = cluster.admin(&survivor).await;
-    assert_ne!(shipped(&admin).await["node"], shipper);
-
-    let cluster_name = text(&admin.get("/v1/cluster").await.expect(200).json()["name"]).to_owned();
-    let recovery = cluster.path().join("recovery.json");
-    let backups = serde_json::json!({"target": S3Server::TARGET, "endpoint": bucket.endpoint(), "access_key_id": S3Server::KEY_ID, "secret_access_key": S3Server::SECRET});
-    let key = std::fs::read_to_string(cluster.data("n1").join("cluster.key")).unwrap();
-    std::fs::write(&recovery, serde_json::json!({"note": "", "cluster_key": key, "backups": backups, "http": "127.0.0.1:8080", "nodes": 3}).to_string()).unwrap();
-    for (epoch, are_running) in [(2, true), (3, false)] {
-        for name in names {
-            cluster.kill(name);
-            std::fs::remove_dir_all(cluster.data(name)).unwrap();
-        }
-        if !are_running {
-            // The authority is lost too.
-            let (home, file) = (cluster.authority().display().to_string(), recovery.to_str().unwrap());
-            std::fs::remove_dir_all(&home).unwrap();
-            cluster
-                .auberge(&["cert", "init", "--dir", &home, "--cluster", &cluster_name, "--recovery", file])
-                .done();
-            for name in names {
-                cluster.auberge(&["cert", "node", name, "--dir", &home, "--address", "127.0.0.1"]).done();
-            }
-        }
-        for name in names.into_iter().filter(|_| are_running) {
-            cluster.launch(name);
-            cluster.wait_for_log(name, "waiting for `auberge cluster init`").await;
-        }
-        cluster
-            .auberge(&[
-                "restore",
-                "--recovery",
-                recovery.to_str().unwrap(),
-                "--take-over",
-                "--data",
-                cluster.data("n1").to_str().unwrap(),
-            ])
-            .done();
-        names.into_iter().filter(|_| !are_running).for_each(|name| cluster.launch(name));
-        cluster.wait_for_log("n1", "the cluster was initialised").await;
-        cluster.wait_until_healthy().await;
-        let admin = cluster.admin("n2").await;
-        assert_eq!(admin.get("/v1/cluster").await.expect(200).json()["epoch"], epoch);
-        let hotels = admin.get("/v1/hotels").await.expect(200).json();
-        assert_eq!(hotels["items"][0]["reference"], test_support::IN_FIRST_SHARD);
-        shipped(&admin).await;
-    }
-}
-
 /// The store does not start with another bank than its own, so each start shows that it has the settings.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_serves_with_the_settings_of_the_recovery_file_or_of_a_named_one() {
@@ -214,4 +144,91 @@ async fn a_restore_serves_with_the_settings_of_the_recovery_file_or_of_a_named_o
     let mut restore = server.operator_command(&["restore", "--recovery", "recovery.json", "--data", "piped"]);
     assert!(restore.stdout(unread.try_clone().unwrap()).stderr(unread).status().unwrap().success());
     assert_eq!(std::fs::read_to_string(server.path().join("piped/recovered.toml")).unwrap(), SETTINGS);
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn one_machine_comes_back_from_the_bucket() {
+        lose_everything(1).await;
+    }
+
+    mod long {
+        use super::*;
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn three_nodes_come_back_from_the_bucket() {
+            lose_everything(3).await;
+        }
+    }
+
+    /// Nodes that a supervisor has started again on empty disks, and nodes that are started after the restore.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
+        let bucket = S3Server::open().await;
+        let (names, node) =
+            (["n1", "n2", "n3"], NodePlan { variables: bucket.variables(), ..NodePlan::default() });
+        let mut cluster =
+            names.into_iter().fold(Cluster::plan(3), |plan, name| plan.node(name, node.clone())).open().await;
+        let shipper = text(&shipped(&cluster.admin("n1").await).await["node"]).to_owned();
+        let survivor = cluster.others(&shipper).remove(0);
+        cluster.kill(&shipper);
+        let admin = cluster.admin(&survivor).await;
+        assert_ne!(shipped(&admin).await["node"], shipper);
+
+        let cluster_name = text(&admin.get("/v1/cluster").await.expect(200).json()["name"]).to_owned();
+        let recovery = cluster.path().join("recovery.json");
+        let backups = serde_json::json!({"target": S3Server::TARGET, "endpoint": bucket.endpoint(), "access_key_id": S3Server::KEY_ID, "secret_access_key": S3Server::SECRET});
+        let key = std::fs::read_to_string(cluster.data("n1").join("cluster.key")).unwrap();
+        std::fs::write(&recovery, serde_json::json!({"note": "", "cluster_key": key, "backups": backups, "http": "127.0.0.1:8080", "nodes": 3}).to_string()).unwrap();
+        for (epoch, are_running) in [(2, true), (3, false)] {
+            for name in names {
+                cluster.kill(name);
+                std::fs::remove_dir_all(cluster.data(name)).unwrap();
+            }
+            if !are_running {
+                // The authority is lost too.
+                let (home, file) = (cluster.authority().display().to_string(), recovery.to_str().unwrap());
+                std::fs::remove_dir_all(&home).unwrap();
+                cluster
+                    .auberge(&[
+                        "cert",
+                        "init",
+                        "--dir",
+                        &home,
+                        "--cluster",
+                        &cluster_name,
+                        "--recovery",
+                        file,
+                    ])
+                    .done();
+                for name in names {
+                    cluster.auberge(&["cert", "node", name, "--dir", &home, "--address", "127.0.0.1"]).done();
+                }
+            }
+            for name in names.into_iter().filter(|_| are_running) {
+                cluster.launch(name);
+                cluster.wait_for_log(name, "waiting for `auberge cluster init`").await;
+            }
+            cluster
+                .auberge(&[
+                    "restore",
+                    "--recovery",
+                    recovery.to_str().unwrap(),
+                    "--take-over",
+                    "--data",
+                    cluster.data("n1").to_str().unwrap(),
+                ])
+                .done();
+            names.into_iter().filter(|_| !are_running).for_each(|name| cluster.launch(name));
+            cluster.wait_for_log("n1", "the cluster was initialised").await;
+            cluster.wait_until_healthy().await;
+            let admin = cluster.admin("n2").await;
+            assert_eq!(admin.get("/v1/cluster").await.expect(200).json()["epoch"], epoch);
+            let hotels = admin.get("/v1/hotels").await.expect(200).json();
+            assert_eq!(hotels["items"][0]["reference"], test_support::IN_FIRST_SHARD);
+            shipped(&admin).await;
+        }
+    }
 }

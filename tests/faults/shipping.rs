@@ -69,40 +69,6 @@ pub async fn status_of(server: &TestServer, booking: &Value) -> u16 {
     server.admin().await.get(&format!("/v1/reservations/{}", text(&booking["id"]))).await.status
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_server_that_is_stopped_ships_its_last_changes_or_warns() {
-    let Some(mut bucket) = S3Server::open().await else { return };
-    let rarely = ("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10m".to_owned());
-    let mut server =
-        TestServer::plan().variables(bucket.variables().into_iter().chain([rarely])).open().await;
-    let has_backup = async |server: &TestServer| {
-        let admin = server.admin().await;
-        eventually("a backup", || async {
-            admin.get("/v1/cluster").await.json()["backup"]["good_until"].is_string().then_some(())
-        })
-        .await;
-    };
-    has_backup(&server).await;
-    let booking = book(&server, "last@guest.example").await;
-    let (log, warning) = (server.stop_with_log(), "the last changes are not in the backups");
-    assert!(!log.contains(warning), "{log}");
-    let (_, mut copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
-    assert_eq!(status_of(&copy, &booking).await, 200);
-
-    // A copy ships nothing until it takes over.
-    copy.stop();
-    let plan = TestServer::plan().data(copy.data.clone()).hotels(vec![]).variables(bucket.variables());
-    let log = plan.open().await.stop_with_log();
-    assert!(log.contains(warning), "{log}");
-
-    server.start().await;
-    has_backup(&server).await;
-    bucket.kill();
-    book(&server, "unshipped@guest.example").await;
-    let log = server.stop_with_log();
-    assert!(log.contains(warning), "{log}");
-}
-
 #[tokio::test]
 async fn the_status_has_the_lost_period_of_an_archive() {
     let mut original = TestServer::plan().open().await;
@@ -119,99 +85,6 @@ async fn the_status_has_the_lost_period_of_an_archive() {
     let backup = shipped(&copy.admin().await).await;
     let lost_from: jiff::Timestamp = text(&backup["lost_from"]).parse().unwrap();
     assert!((before.as_second()..=after.as_second()).contains(&lost_from.as_second()), "{backup}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn bookings_go_on_while_the_bucket_is_away_slow_or_full() {
-    let Some(mut bucket) = S3Server::open().await else { return };
-    let server = TestServer::plan().variables(bucket.variables()).open().await;
-    let (admin, mut bookings) = (server.admin().await, Vec::new());
-    assert_eq!(shipped(&admin).await["off_site"], true);
-    for (fault, words) in [("away", "refused"), ("slow", "too slow"), ("full", "quota")] {
-        match fault {
-            "away" => bucket.kill(),
-            "slow" => bucket.hang(true),
-            _ => bucket.set_full(true),
-        }
-        let before = jiff::Timestamp::now();
-        bookings.push(book(&server, &format!("{fault}@guest.example")).await);
-        let cluster = reported(&admin, words).await;
-        assert_eq!(cluster["state"], "degraded");
-        assert!(
-            text(&cluster["backup"]["good_until"]).parse::<jiff::Timestamp>().unwrap() < before,
-            "{fault}: {cluster}"
-        );
-        match fault {
-            "away" => bucket.start().await,
-            "slow" => bucket.hang(false),
-            _ => bucket.set_full(false),
-        }
-        shipped(&admin).await;
-    }
-    assert!(admin.get("/metrics").await.text().contains("\nauberge_backup_age_seconds "));
-    let (_, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
-    for booking in &bookings {
-        assert_eq!(status_of(&copy, booking).await, 200);
-    }
-    copy.assert_invariants().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_damaged_object_is_never_reported_as_good() {
-    let Some(bucket) = S3Server::open().await else { return };
-    let variables = || {
-        bucket.variables().into_iter().chain([("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10s".to_owned())])
-    };
-    let mut server = TestServer::plan().variables(variables()).open().await;
-    let admin = server.admin().await;
-    let early = book(&server, "early@guest.example").await;
-    shipped(&admin).await;
-    let intact = bucket.objects(".changes").await.len();
-    let late = book(&server, "late@guest.example").await;
-    shipped(&admin).await;
-    server.kill();
-
-    // A restore stops before changes that are cut short, and says so.
-    bucket.damage(&bucket.objects(".changes").await[intact], |bytes| bytes.truncate(bytes.len() / 2)).await;
-    let key = server.data.join("cluster.key").display().to_string();
-    assert!(
-        server
-            .auberge(&["backup", "verify", S3Server::TARGET, "--key", &key])
-            .refused()
-            .contains("is damaged")
-    );
-    let (said, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
-    assert!(said.contains("is damaged") && said.contains("The lost period"), "{said}");
-    assert_eq!((status_of(&copy, &early).await, status_of(&copy, &late).await), (200, 404));
-
-    // The server replaces it. A changed byte in the full backup is found at the next start, and mended too.
-    server.start().await;
-    let mended = shipped(&admin).await;
-    server.kill();
-    let (said, copy) = restored(&server, S3Server::TARGET, "mended", &[]).await;
-    assert!(!said.contains("is damaged") && status_of(&copy, &late).await == 200, "{said}");
-    drop(copy);
-    bucket.damage(bucket.objects(".backup").await.last().unwrap(), |bytes| bytes[1000] ^= 1).await;
-    let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
-    assert!(doctor.out.contains("FAILED  backups") && doctor.out.contains("is damaged"), "{}", doctor.out);
-    server.start().await;
-    next_full(&admin, &mended).await;
-    let trusted = shipped(&admin).await;
-    server.kill();
-
-    // After a failed drill, the backups are replaced as well. This one cannot create its directory.
-    fs::write(server.data.join("drill"), "").unwrap();
-    let drilled: Vec<_> =
-        variables().chain([("AUBERGE_BACKUPS__DRILL_EVERY".to_owned(), "5s".to_owned())]).collect();
-    server.set_variables(&drilled.iter().map(|(name, value)| (&**name, &**value)).collect::<Vec<_>>());
-    server.start().await;
-    assert!(reported(&admin, "the last drill failed").await["backup"]["drilled_at"].is_null());
-    next_full(&admin, &trusted).await;
-    fs::remove_file(server.data.join("drill")).unwrap();
-    eventually("a drill that passes", || async {
-        admin.get("/v1/cluster").await.json()["backup"]["drilled_at"].as_str().map(drop)
-    })
-    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -279,4 +152,144 @@ async fn silent_damage_that_the_doctor_finds_is_mended() {
     }
     server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
     next_full(&admin, &before).await;
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_server_that_is_stopped_ships_its_last_changes_or_warns() {
+        let mut bucket = S3Server::open().await;
+        let rarely = ("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10m".to_owned());
+        let mut server =
+            TestServer::plan().variables(bucket.variables().into_iter().chain([rarely])).open().await;
+        let has_backup = async |server: &TestServer| {
+            let admin = server.admin().await;
+            eventually("a backup", || async {
+                admin.get("/v1/cluster").await.json()["backup"]["good_until"].is_string().then_some(())
+            })
+            .await;
+        };
+        has_backup(&server).await;
+        let booking = book(&server, "last@guest.example").await;
+        let (log, warning) = (server.stop_with_log(), "the last changes are not in the backups");
+        assert!(!log.contains(warning), "{log}");
+        let (_, mut copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+        assert_eq!(status_of(&copy, &booking).await, 200);
+
+        // A copy ships nothing until it takes over.
+        copy.stop();
+        let plan = TestServer::plan().data(copy.data.clone()).hotels(vec![]).variables(bucket.variables());
+        let log = plan.open().await.stop_with_log();
+        assert!(log.contains(warning), "{log}");
+
+        server.start().await;
+        has_backup(&server).await;
+        bucket.kill();
+        book(&server, "unshipped@guest.example").await;
+        let log = server.stop_with_log();
+        assert!(log.contains(warning), "{log}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn bookings_go_on_while_the_bucket_is_away_slow_or_full() {
+        let mut bucket = S3Server::open().await;
+        let server = TestServer::plan().variables(bucket.variables()).open().await;
+        let (admin, mut bookings) = (server.admin().await, Vec::new());
+        assert_eq!(shipped(&admin).await["off_site"], true);
+        for (fault, words) in [("away", "refused"), ("slow", "too slow"), ("full", "quota")] {
+            match fault {
+                "away" => bucket.kill(),
+                "slow" => bucket.hang(true),
+                _ => bucket.set_full(true),
+            }
+            let before = jiff::Timestamp::now();
+            bookings.push(book(&server, &format!("{fault}@guest.example")).await);
+            let cluster = reported(&admin, words).await;
+            assert_eq!(cluster["state"], "degraded");
+            assert!(
+                text(&cluster["backup"]["good_until"]).parse::<jiff::Timestamp>().unwrap() < before,
+                "{fault}: {cluster}"
+            );
+            match fault {
+                "away" => bucket.start().await,
+                "slow" => bucket.hang(false),
+                _ => bucket.set_full(false),
+            }
+            shipped(&admin).await;
+        }
+        assert!(admin.get("/metrics").await.text().contains("\nauberge_backup_age_seconds "));
+        let (_, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+        for booking in &bookings {
+            assert_eq!(status_of(&copy, booking).await, 200);
+        }
+        copy.assert_invariants().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_damaged_object_is_never_reported_as_good() {
+        let bucket = S3Server::open().await;
+        let variables = || {
+            bucket
+                .variables()
+                .into_iter()
+                .chain([("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10s".to_owned())])
+        };
+        let mut server = TestServer::plan().variables(variables()).open().await;
+        let admin = server.admin().await;
+        let early = book(&server, "early@guest.example").await;
+        shipped(&admin).await;
+        let intact = bucket.objects(".changes").await.len();
+        let late = book(&server, "late@guest.example").await;
+        shipped(&admin).await;
+        server.kill();
+
+        // A restore stops before changes that are cut short, and says so.
+        bucket
+            .damage(&bucket.objects(".changes").await[intact], |bytes| bytes.truncate(bytes.len() / 2))
+            .await;
+        let key = server.data.join("cluster.key").display().to_string();
+        assert!(
+            server
+                .auberge(&["backup", "verify", S3Server::TARGET, "--key", &key])
+                .refused()
+                .contains("is damaged")
+        );
+        let (said, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+        assert!(said.contains("is damaged") && said.contains("The lost period"), "{said}");
+        assert_eq!((status_of(&copy, &early).await, status_of(&copy, &late).await), (200, 404));
+
+        // The server replaces it. A changed byte in the full backup is found at the next start, and mended too.
+        server.start().await;
+        let mended = shipped(&admin).await;
+        server.kill();
+        let (said, copy) = restored(&server, S3Server::TARGET, "mended", &[]).await;
+        assert!(!said.contains("is damaged") && status_of(&copy, &late).await == 200, "{said}");
+        drop(copy);
+        bucket.damage(bucket.objects(".backup").await.last().unwrap(), |bytes| bytes[1000] ^= 1).await;
+        let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
+        assert!(
+            doctor.out.contains("FAILED  backups") && doctor.out.contains("is damaged"),
+            "{}",
+            doctor.out
+        );
+        server.start().await;
+        next_full(&admin, &mended).await;
+        let trusted = shipped(&admin).await;
+        server.kill();
+
+        // After a failed drill, the backups are replaced as well. This one cannot create its directory.
+        fs::write(server.data.join("drill"), "").unwrap();
+        let drilled: Vec<_> =
+            variables().chain([("AUBERGE_BACKUPS__DRILL_EVERY".to_owned(), "5s".to_owned())]).collect();
+        server.set_variables(&drilled.iter().map(|(name, value)| (&**name, &**value)).collect::<Vec<_>>());
+        server.start().await;
+        assert!(reported(&admin, "the last drill failed").await["backup"]["drilled_at"].is_null());
+        next_full(&admin, &trusted).await;
+        fs::remove_file(server.data.join("drill")).unwrap();
+        eventually("a drill that passes", || async {
+            admin.get("/v1/cluster").await.json()["backup"]["drilled_at"].as_str().map(drop)
+        })
+        .await;
+    }
 }

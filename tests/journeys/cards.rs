@@ -23,10 +23,15 @@ async fn settled(partner: &Caller, payment: &Value) -> Value {
 }
 
 #[tokio::test]
-async fn a_reservation_can_be_paid_after_declined_cards() {
+async fn a_guest_pays_after_a_decline_or_a_challenge() {
     let server = TestServer::open().await;
+    a_reservation_can_be_paid_after_declined_cards(&server).await;
+    three_d_secure_redirects_the_guest_and_completes_or_fails(&server).await;
+}
+
+async fn a_reservation_can_be_paid_after_declined_cards(server: &TestServer) {
     let partner = server.booker().await;
-    let held = held(&server, &partner, "second@guest.example").await;
+    let held = held(server, &partner, "second@guest.example").await;
     for (method, code) in [
         ("pm_card_chargeDeclined", "card_declined"),
         ("pm_card_chargeDeclinedInsufficientFunds", "insufficient_funds"),
@@ -61,12 +66,10 @@ fn pay(reservation: &Value, method: &str) -> Value {
     json!({"reservation_id": reservation["id"], "payment_method": method})
 }
 
-#[tokio::test]
-async fn three_d_secure_redirects_the_guest_and_completes_or_fails() {
-    let server = TestServer::open().await;
+async fn three_d_secure_redirects_the_guest_and_completes_or_fails(server: &TestServer) {
     let partner = server.booker().await;
     for (outcome, status, after) in [("complete", "succeeded", "confirmed"), ("fail", "failed", "held")] {
-        let held = held(&server, &partner, "secure@guest.example").await;
+        let held = held(server, &partner, "secure@guest.example").await;
         let mut body = pay(&held, "pm_card_threeDSecure2Required");
         body["return_url"] = json!(format!("{}/bookings?from=bank", server.url));
         let payment = partner.post("/v1/payments", &body).await.expect(201).json();

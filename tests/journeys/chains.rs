@@ -84,81 +84,95 @@ async fn issue(admin: &Caller, partner: &Caller, hotel: &str) -> [Value; 4] {
     [first, note, second, last.await]
 }
 
-#[tokio::test]
-async fn the_script_in_the_guide_verifies_a_download_and_finds_changes() {
-    let Some(python) = prerequisites::program("python3") else { return };
-    let mut hotel = test_support::hotel("inn", "The Inn", 5);
-    hotel["vat_id"] = "DE123456789".into();
-    let server = TestServer::plan().hotels(vec![hotel]).open().await;
-    let (admin, partner, hotel) = (server.admin().await, server.booker().await, server.hotel_id("inn").await);
-    let guide = server.anyone().get("/docs/guides/books.md").await.expect(200).text();
-    let script = guide.split("```python\n").nth(1).unwrap().split("```").next().unwrap().to_owned();
-    assert!(script.lines().count() < 40, "the script has {} lines", script.lines().count());
-    let (client, secret) = server.new_client("books:read", &[&hotel]).await;
-    let caller = server.sign_in(&client, &secret).await;
-    let accountant =
-        Accountant { python, script, folder: server.path().to_owned(), caller, hotel: hotel.clone() };
+mod with_tools {
+    use super::*;
 
-    let issued = issue(&admin, &partner, &hotel).await;
-    let [first, note, second, last] = issued.each_ref().map(|one| text(&one["number"]));
-    let books = format!("/v1/hotels/{hotel}/books?from={}&to={}", day(7), day(7));
-    let last_day = eventually("the days to close", || async {
-        admin.get(&books).await.expect(200).json()["closed_days"].get(0).cloned()
-    })
-    .await;
+    #[tokio::test]
+    async fn the_script_in_the_guide_verifies_a_download_and_finds_changes() {
+        let python = prerequisites::program("python3");
+        let mut hotel = test_support::hotel("inn", "The Inn", 5);
+        hotel["vat_id"] = "DE123456789".into();
+        let server = TestServer::plan().hotels(vec![hotel]).open().await;
+        let (admin, partner, hotel) =
+            (server.admin().await, server.booker().await, server.hotel_id("inn").await);
+        let guide = server.anyone().get("/docs/guides/books.md").await.expect(200).text();
+        let script = guide.split("```python\n").nth(1).unwrap().split("```").next().unwrap().to_owned();
+        assert!(script.lines().count() < 40, "the script has {} lines", script.lines().count());
+        let (client, secret) = server.new_client("books:read", &[&hotel]).await;
+        let caller = server.sign_in(&client, &secret).await;
+        let accountant =
+            Accountant { python, script, folder: server.path().to_owned(), caller, hotel: hotel.clone() };
 
-    let whole = accountant.download("whole.zip", -2, 8).await;
-    let verified = accountant.verify(&[&whole]).unwrap();
-    let ends = [
-        format!("The days end with {}, whose hash is {}\n", day(7), text(&last_day["hash"])),
-        format!("The invoices end with {last}, whose hash is {}\n", text(&issued[3]["hash"])),
-    ]
-    .concat();
-    assert!(verified.ends_with(&ends) && !verified.contains("anonymised"), "{verified}");
-    assert_eq!(verified.matches(&"0".repeat(64)).count(), 2, "{verified}");
+        let issued = issue(&admin, &partner, &hotel).await;
+        let [first, note, second, last] = issued.each_ref().map(|one| text(&one["number"]));
+        let books = format!("/v1/hotels/{hotel}/books?from={}&to={}", day(7), day(7));
+        let last_day = eventually("the days to close", || async {
+            admin.get(&books).await.expect(200).json()["closed_days"].get(0).cloned()
+        })
+        .await;
 
-    let (early, late) =
-        (accountant.download("early.zip", -2, 3).await, accountant.download("late.zip", 4, 8).await);
-    assert!(accountant.verify(&[&early, &late]).unwrap().ends_with(&ends));
-    let after_gap = accountant.download("gap.zip", 5, 7).await;
-    let gap = format!("FAILED: {} does not follow {}\n", day(5), day(3));
-    assert_eq!(accountant.verify(&[&early, &after_gap]), Err(gap));
+        let whole = accountant.download("whole.zip", -2, 8).await;
+        let verified = accountant.verify(&[&whole]).unwrap();
+        let ends = [
+            format!("The days end with {}, whose hash is {}\n", day(7), text(&last_day["hash"])),
+            format!("The invoices end with {last}, whose hash is {}\n", text(&issued[3]["hash"])),
+        ]
+        .concat();
+        assert!(verified.ends_with(&ends) && !verified.contains("anonymised"), "{verified}");
+        assert_eq!(verified.matches(&"0".repeat(64)).count(), 2, "{verified}");
 
-    let line_with = |member: &str, value: &str| format!(r#".*"{member}":"{value}".*\n"#);
-    let night = format!(r#"("date":"{}".*?"amount":)"#, day(2));
-    let tampered = [
-        (["invoices.txt", r#""total":"#, r#""total":1"#], format!("{first} was changed")),
-        (["invoices.txt", "Zebulon", "Ann"], format!("the personal part of {first} was changed")),
-        ([&format!("{note}.xml"), "Zebulon", "Ann"], format!("{note}.xml was changed")),
-        ([&format!("{last}.md"), "Flowers", "Dinner"], format!("{last}.md was changed")),
-        (["invoices.txt", &line_with("number", note), ""], format!("{second} does not follow {first}")),
-        // The text of an invoice that is passed off as erased.
-        (["invoices.txt", r"\A([^\t]*\t[^\t]*\t)[^\t]*", r"\g<1>"], format!("{first}.md belongs to no link")),
-        (["entries.jsonl", &night, r"\g<1>1"], format!("the entries of {} were changed", day(2))),
-        (["entries.jsonl", r"\Z", "{}\n"], "some entries belong to no day".to_owned()),
-        (["days.txt", &format!(r#"({}","entries":)"#, day(5)), r"\g<1>1"], format!("{} was changed", day(5))),
-        (["days.txt", &line_with("date", &day(5)), ""], format!("{} does not follow {}", day(6), day(4))),
-    ]
-    .map(|(edit, expected)| (accountant.verify_tampered(&whole, edit), expected));
-    for (found, expected) in tampered {
+        let (early, late) =
+            (accountant.download("early.zip", -2, 3).await, accountant.download("late.zip", 4, 8).await);
+        assert!(accountant.verify(&[&early, &late]).unwrap().ends_with(&ends));
+        let after_gap = accountant.download("gap.zip", 5, 7).await;
+        let gap = format!("FAILED: {} does not follow {}\n", day(5), day(3));
+        assert_eq!(accountant.verify(&[&early, &after_gap]), Err(gap));
+
+        let line_with = |member: &str, value: &str| format!(r#".*"{member}":"{value}".*\n"#);
+        let night = format!(r#"("date":"{}".*?"amount":)"#, day(2));
+        let tampered = [
+            (["invoices.txt", r#""total":"#, r#""total":1"#], format!("{first} was changed")),
+            (["invoices.txt", "Zebulon", "Ann"], format!("the personal part of {first} was changed")),
+            ([&format!("{note}.xml"), "Zebulon", "Ann"], format!("{note}.xml was changed")),
+            ([&format!("{last}.md"), "Flowers", "Dinner"], format!("{last}.md was changed")),
+            (["invoices.txt", &line_with("number", note), ""], format!("{second} does not follow {first}")),
+            // The text of an invoice that is passed off as erased.
+            (
+                ["invoices.txt", r"\A([^\t]*\t[^\t]*\t)[^\t]*", r"\g<1>"],
+                format!("{first}.md belongs to no link"),
+            ),
+            (["entries.jsonl", &night, r"\g<1>1"], format!("the entries of {} were changed", day(2))),
+            (["entries.jsonl", r"\Z", "{}\n"], "some entries belong to no day".to_owned()),
+            (
+                ["days.txt", &format!(r#"({}","entries":)"#, day(5)), r"\g<1>1"],
+                format!("{} was changed", day(5)),
+            ),
+            (["days.txt", &line_with("date", &day(5)), ""], format!("{} does not follow {}", day(6), day(4))),
+        ]
+        .map(|(edit, expected)| (accountant.verify_tampered(&whole, edit), expected));
+        for (found, expected) in tampered {
+            assert!(
+                found.as_ref().is_err_and(|found| found.trim_end().ends_with(&expected)),
+                "{expected}: {found:?}"
+            );
+        }
+
+        // The full invoice is kept for ten years. The simplified one loses the description of the flowers at once.
+        let pdf = |invoice: &Value| admin.get(&format!("/v1/invoices/{}/invoice.pdf", text(&invoice["id"])));
+        let kept = pdf(&issued[0]).await.expect(200).bytes;
+        admin.post("/v1/privacy/erasures", &json!({"email": EMAIL})).await.expect(200);
+        let erased = accountant.download("erased.zip", -2, 8).await;
+        let verified = accountant.verify(&[&erased]).unwrap();
         assert!(
-            found.as_ref().is_err_and(|found| found.trim_end().ends_with(&expected)),
-            "{expected}: {found:?}"
+            verified.ends_with(&ends) && verified.contains(&format!("{last} is anonymised")),
+            "{verified}"
         );
+        let found =
+            accountant.verify_tampered(&erased, ["invoices.txt", r#"("sequence":4.*"total":)"#, r"\g<1>1"]);
+        assert_eq!(found, Err(format!("FAILED: {last} was changed\n")));
+        assert!(pdf(&issued[0]).await.expect(200).bytes == kept);
+        let anonymised = test_support::pdf_text(&pdf(&issued[3]).await.expect(200).bytes);
+        assert!(anonymised.contains(last) && !anonymised.contains("uaxley"), "{anonymised}");
+        server.assert_invariants().await;
     }
-
-    // The full invoice is kept for ten years. The simplified one loses the description of the flowers at once.
-    let pdf = |invoice: &Value| admin.get(&format!("/v1/invoices/{}/invoice.pdf", text(&invoice["id"])));
-    let kept = pdf(&issued[0]).await.expect(200).bytes;
-    admin.post("/v1/privacy/erasures", &json!({"email": EMAIL})).await.expect(200);
-    let erased = accountant.download("erased.zip", -2, 8).await;
-    let verified = accountant.verify(&[&erased]).unwrap();
-    assert!(verified.ends_with(&ends) && verified.contains(&format!("{last} is anonymised")), "{verified}");
-    let found =
-        accountant.verify_tampered(&erased, ["invoices.txt", r#"("sequence":4.*"total":)"#, r"\g<1>1"]);
-    assert_eq!(found, Err(format!("FAILED: {last} was changed\n")));
-    assert!(pdf(&issued[0]).await.expect(200).bytes == kept);
-    let anonymised = test_support::pdf_text(&pdf(&issued[3]).await.expect(200).bytes);
-    assert!(anonymised.is_none_or(|text| text.contains(last) && !text.contains("uaxley")));
-    server.assert_invariants().await;
 }

@@ -8,47 +8,8 @@ use test_support::{BackgroundProcess, eventually, free_port, pdf_text, read_mail
 
 /// The address in the documents. Each test replaces it with a free one.
 const DOCUMENTED_ADDRESS: &str = "127.0.0.1:8080";
-/// The name of a release's archive, and of the folder in it. Here it has a link to the binary under test.
-const RELEASE: &str = concat!("auberge-", env!("CARGO_PKG_VERSION"), "-x86_64-linux");
-
-#[tokio::test]
-async fn the_readme_starts_a_server_and_finds_hotels() {
-    let Some(mut reader) = Reader::new() else { return };
-    let output = reader.follow("README.md").await;
-
-    assert_eq!(reader.starts, 1);
-    assert_eq!(output.matches(r#""city":"Munich""#).count(), 3, "{output}");
-}
-
-#[tokio::test]
-async fn the_tutorial_books_a_room_that_survives_a_crash() {
-    let Some(mut reader) = Reader::new() else { return };
-    // The tutorial needs the program on the `PATH`, and links to the README for that.
-    reader.run(&reader.blocks("README.md")[0]).await;
-    let output = reader.follow("docs/getting-started.md").await;
-
-    assert_eq!(reader.starts, 2, "the server is started again after the crash");
-    let mut rest = output.as_str();
-    for expected in
-        ["Munich", r#""status":"confirmed""#, "no invariant violated", r#""status":"cancelled""#, "1 created"]
-    {
-        let Some((_, after)) = rest.split_once(expected) else {
-            panic!("`{expected}` is missing or out of order:\n{output}");
-        };
-        rest = after;
-    }
-    for document in ["confirmation.pdf", "receipt.pdf"] {
-        let bytes = std::fs::read(reader.path().join(document)).unwrap();
-        if let Some(text) = pdf_text(&bytes) {
-            assert!(text.contains("Łukasz"), "{document}: {text}");
-        }
-    }
-    let outbox = reader.path().join("auberge-data/outbox");
-    eventually("a mail with a PDF in the outbox", || {
-        std::future::ready(read_mails(&outbox).iter().any(|mail| mail.pdf().is_some()).then_some(()))
-    })
-    .await;
-}
+/// The README's first command. Here it starts the binary under test, which is the one that it builds.
+const CARGO_RUN: &str = "cargo run -- ";
 
 /// A reader with two terminals: one runs the server, the other all remaining commands.
 struct Reader {
@@ -63,11 +24,10 @@ struct Reader {
 }
 
 impl Reader {
-    /// Returns `None` if a tool is missing.
-    fn new() -> Option<Self> {
-        let bash = prerequisites::program("bash")?;
-        let curl = prerequisites::program("curl")?;
-        let jq = prerequisites::program("jq")?;
+    fn new() -> Self {
+        let bash = prerequisites::program("bash");
+        let curl = prerequisites::program("curl");
+        let jq = prerequisites::program("jq");
         let search_path = format!(
             "{}:{}:{}",
             curl.parent().unwrap().display(),
@@ -76,20 +36,15 @@ impl Reader {
         );
 
         let directory = tempfile::tempdir().unwrap();
-        let folder = directory.path().join(RELEASE);
-        std::fs::create_dir(&folder).unwrap();
-        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_auberge"), folder.join("auberge")).unwrap();
-        let packed = Command::new("tar")
-            .args(["--remove-files", "-cJf", &format!("{RELEASE}.tar.xz"), RELEASE])
-            .current_dir(directory.path())
-            .status();
-        assert!(packed.unwrap().success());
+        let built = directory.path().join("target/debug");
+        std::fs::create_dir_all(&built).unwrap();
+        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_auberge"), built.join("auberge")).unwrap();
         // Makes every HTTP error fail its block.
         std::fs::write(directory.path().join(".curlrc"), "fail\nshow-error\n").unwrap();
         std::fs::write(directory.path().join("variables.sh"), "").unwrap();
 
         let address = format!("127.0.0.1:{}", free_port());
-        Some(Self { server: None, starts: 0, directory, address, bash, search_path })
+        Self { server: None, starts: 0, directory, address, bash, search_path }
     }
 
     fn path(&self) -> &Path {
@@ -111,7 +66,9 @@ impl Reader {
         for block in self.blocks(document) {
             if block.starts_with("auberge serve") {
                 self.serve(&block).await;
-            } else if block.trim() == "tests/run" {
+            } else if let Some(arguments) = block.strip_prefix(CARGO_RUN) {
+                self.serve(&format!("target/debug/auberge {arguments}")).await;
+            } else if block.split('#').next().unwrap().trim() == "tests/run" {
                 // Running it would run this test again.
                 assert!(workspace().join("tests/run").is_file());
             } else {
@@ -151,5 +108,45 @@ impl Reader {
         command.arg("-c").arg(script).current_dir(self.path());
         command.env_clear().env("PATH", &self.search_path).env("HOME", self.path());
         command
+    }
+}
+
+mod with_tools {
+    use super::*;
+
+    /// The tutorial finds the demo hotels that the README's server has loaded.
+    #[tokio::test]
+    async fn the_readme_finds_hotels_and_the_tutorial_books_a_room_that_survives_a_crash() {
+        let mut reader = Reader::new();
+        let output = reader.follow("README.md").await;
+        assert_eq!(reader.starts, 1);
+        assert_eq!(output.matches(r#""city":"Munich""#).count(), 3, "{output}");
+        assert!(reader.server.as_mut().unwrap().terminate().success());
+
+        let output = reader.follow("docs/getting-started.md").await;
+        assert_eq!(reader.starts, 3, "the server is started again after the crash");
+        let mut rest = output.as_str();
+        for expected in [
+            "Munich",
+            r#""status":"confirmed""#,
+            "no invariant violated",
+            r#""status":"cancelled""#,
+            "1 created",
+        ] {
+            let Some((_, after)) = rest.split_once(expected) else {
+                panic!("`{expected}` is missing or out of order:\n{output}");
+            };
+            rest = after;
+        }
+        for document in ["confirmation.pdf", "receipt.pdf"] {
+            let bytes = std::fs::read(reader.path().join(document)).unwrap();
+            let text = pdf_text(&bytes);
+            assert!(text.contains("Łukasz"), "{document}: {text}");
+        }
+        let outbox = reader.path().join("auberge-data/outbox");
+        eventually("a mail with a PDF in the outbox", || {
+            std::future::ready(read_mails(&outbox).iter().any(|mail| mail.pdf().is_some()).then_some(()))
+        })
+        .await;
     }
 }

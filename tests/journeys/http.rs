@@ -17,11 +17,16 @@ async fn offer(server: &TestServer, caller: &Caller) -> String {
 }
 
 #[tokio::test]
-async fn a_client_knows_what_was_repeated_and_does_not_wait_longer_than_it_prefers() {
+async fn the_headers_of_a_request_are_honoured() {
     let server = TestServer::open().await;
+    a_client_knows_what_was_repeated_and_does_not_wait_longer_than_it_prefers(&server).await;
+    clients_get_what_they_accept_in_the_version_that_they_name(&server).await;
+}
+
+async fn a_client_knows_what_was_repeated_and_does_not_wait_longer_than_it_prefers(server: &TestServer) {
     let partner = server.booker().await;
     let order =
-        json!({"offer": offer(&server, &partner).await, "guest": {"name": "A", "email": "a@guest.example"}});
+        json!({"offer": offer(server, &partner).await, "guest": {"name": "A", "email": "a@guest.example"}});
     let hold = || partner.post("/v1/reservations", &order).key("once");
     let (first, again) = (hold().await.expect(201), hold().await.expect(201));
     assert_eq!(first.json()["id"], again.json()["id"]);
@@ -110,9 +115,7 @@ async fn lists_are_conditional_and_filter_by_time_and_their_cursors_belong_to_on
     }
 }
 
-#[tokio::test]
-async fn clients_get_what_they_accept_in_the_version_that_they_name() {
-    let server = TestServer::open().await;
+async fn clients_get_what_they_accept_in_the_version_that_they_name(server: &TestServer) {
     let (anyone, partner) = (server.anyone(), server.booker().await);
     let cities = "/v1/cities?q=a&limit=100";
     let packed = anyone.get(cities).header("accept-encoding", "gzip;q=0.5, zstd").await.expect(200);
@@ -122,7 +125,7 @@ async fn clients_get_what_they_accept_in_the_version_that_they_name() {
     anyone.get(cities).header("accept", "text/csv").await.problem(406, "not-acceptable");
     anyone.get(cities).header("accept", "text/html, */*;q=0.1").await.expect(200);
 
-    let held = partner.hold(&offer(&server, &partner).await, "a@guest.example").await;
+    let held = partner.hold(&offer(server, &partner).await, "a@guest.example").await;
     let path = format!("/v1/reservations/{}", text(&held["id"]));
     let change = |media_type: &str| {
         partner.request(Method::PATCH, &path).bytes(media_type, r#"{"requests":"Late arrival"}"#)

@@ -6,42 +6,6 @@ use std::process::{Command, Stdio};
 
 use test_support::{Stay, TestServer};
 
-/// The metrics of a server that has taken a booking.
-#[tokio::test]
-async fn prometheus_accepts_the_metrics_of_a_booking() {
-    let server = TestServer::open().await;
-    let partner = server.booker().await;
-    let hotel = server.hotel_id("river").await;
-    let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;
-    let held = partner.hold(&offer, "guest@guest.example").await;
-    partner.pay(&held, "pm_card_visa").await;
-    partner.once(&held, "confirmed").await;
-    server.mail("guest@guest.example", "is confirmed").await;
-
-    let text = server.anyone().get("/metrics").await.expect(200).text();
-    for series in [
-        r#"auberge_calls_total{service="reservations",request="Hold",result="ok"} "#,
-        r#"auberge_calls_total{service="reservations",request="PaymentSucceeded",result="ok"} "#,
-        r#"auberge_replica_leader{group="reservations/0"} 1"#,
-        r#"auberge_outbox_parked_rows{group="reservations/0"} 0"#,
-        r#"auberge_log_failed 0"#,
-    ] {
-        assert!(text.lines().any(|line| line.starts_with(series)), "{series} is missing:\n{text}");
-    }
-    for name in ["auberge_bank_request_seconds", "auberge_mail_seconds", "auberge_log_write_seconds"] {
-        assert!(text.contains(&format!("\n{name}_count ")), "{name} is missing:\n{text}");
-    }
-    check(&text);
-    let Some(promtool) = prerequisites::program("promtool") else { return };
-    let mut promtool = Command::new(promtool);
-    promtool.args(["check", "metrics"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut linter = promtool.spawn().unwrap();
-    linter.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
-    let found = linter.wait_with_output().unwrap();
-    let problems = [found.stdout, found.stderr].concat();
-    assert!(found.status.success() && problems.is_empty(), "{}", String::from_utf8_lossy(&problems));
-}
-
 /// Checks the text format and the names, as far as that is possible without Prometheus.
 #[track_caller]
 fn check(text: &str) {
@@ -69,4 +33,48 @@ fn check(text: &str) {
         }
     }
     assert!(seen.len() > 100, "{} series", seen.len());
+}
+
+mod with_tools {
+    use super::*;
+
+    /// The metrics of a server that has taken a booking.
+    #[tokio::test]
+    async fn prometheus_accepts_the_metrics_of_a_booking() {
+        let server = TestServer::open().await;
+        let partner = server.booker().await;
+        let hotel = server.hotel_id("river").await;
+        let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;
+        let held = partner.hold(&offer, "guest@guest.example").await;
+        partner.pay(&held, "pm_card_visa").await;
+        partner.once(&held, "confirmed").await;
+        server.mail("guest@guest.example", "is confirmed").await;
+
+        let text = server.anyone().get("/metrics").await.expect(200).text();
+        for series in [
+            r#"auberge_calls_total{service="reservations",request="Hold",result="ok"} "#,
+            r#"auberge_calls_total{service="reservations",request="PaymentSucceeded",result="ok"} "#,
+            r#"auberge_replica_leader{group="reservations/0"} 1"#,
+            r#"auberge_outbox_parked_rows{group="reservations/0"} 0"#,
+            r#"auberge_log_failed 0"#,
+        ] {
+            assert!(text.lines().any(|line| line.starts_with(series)), "{series} is missing:\n{text}");
+        }
+        for name in ["auberge_bank_request_seconds", "auberge_mail_seconds", "auberge_log_write_seconds"] {
+            assert!(text.contains(&format!("\n{name}_count ")), "{name} is missing:\n{text}");
+        }
+        check(&text);
+        let promtool = prerequisites::program("promtool");
+        let mut promtool = Command::new(promtool);
+        promtool
+            .args(["check", "metrics"])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
+        let mut linter = promtool.spawn().unwrap();
+        linter.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
+        let found = linter.wait_with_output().unwrap();
+        let problems = [found.stdout, found.stderr].concat();
+        assert!(found.status.success() && problems.is_empty(), "{}", String::from_utf8_lossy(&problems));
+    }
 }

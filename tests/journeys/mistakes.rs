@@ -6,18 +6,6 @@ use test_support::{Caller, Stay, TestServer, day};
 use crate::journeys::payment_terms::path;
 use crate::journeys::{changes, text};
 
-#[tokio::test]
-async fn wrong_payments_credit_and_short_transfers_are_put_right() {
-    let server = TestServer::open().await;
-    let desk = Desk { staff: server.admin().await, hotel: server.hotel_id("river").await };
-    desk.a_payment_gets_another_method().await;
-    desk.cash_credit_is_paid_out().await;
-    desk.transfers_are_entered_as_they_come().await;
-    desk.a_company_owes_its_discounted_fee().await;
-    server.wait_until_outboxes_empty().await;
-    server.assert_invariants().await;
-}
-
 struct Desk {
     staff: Caller,
     hotel: String,
@@ -33,7 +21,7 @@ impl Desk {
         let deposit = self.pay(&booked, "pm_card_visa", 5_000).await;
         let receipt =
             self.staff.get(&format!("/v1/payments/{}/receipt.pdf", text(&deposit["id"]))).await.expect(200);
-        assert!(test_support::pdf_text(&receipt.bytes).is_none_or(|text| text.contains("50.00")));
+        assert!(test_support::pdf_text(&receipt.bytes).contains("50.00"));
         let too_much =
             json!({"reservation_id": booked["id"], "payment_method": "pm_card_visa", "amount": 16_601});
         let refused = self.staff.post("/v1/payments", &too_much).await.problem(422, "unprocessable");
@@ -155,4 +143,20 @@ impl Desk {
 
 fn amount(of: &Value) -> i64 {
     of["amount"].as_i64().unwrap()
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn wrong_payments_credit_and_short_transfers_are_put_right() {
+        let server = TestServer::open().await;
+        let desk = Desk { staff: server.admin().await, hotel: server.hotel_id("river").await };
+        desk.a_payment_gets_another_method().await;
+        desk.cash_credit_is_paid_out().await;
+        desk.transfers_are_entered_as_they_come().await;
+        desk.a_company_owes_its_discounted_fee().await;
+        server.wait_until_outboxes_empty().await;
+        server.assert_invariants().await;
+    }
 }

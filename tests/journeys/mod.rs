@@ -28,6 +28,7 @@ mod limits;
 mod lists;
 mod metrics;
 mod mistakes;
+pub(crate) mod oauth_client;
 mod operators;
 mod outbox;
 mod owners;

@@ -8,8 +8,14 @@ use test_support::TestServer;
 use crate::journeys::text;
 
 #[tokio::test]
-async fn a_single_server_reports_its_status() {
+async fn a_single_server_is_operated_like_a_cluster_of_one() {
     let server = TestServer::plan().hotels(vec![]).open().await;
+    a_single_server_reports_its_status(&server).await;
+    a_single_server_refuses_moves(&server).await;
+    commands_print_tables_and_json(&server).await;
+}
+
+async fn a_single_server_reports_its_status(server: &TestServer) {
     let admin = server.admin().await;
     let cluster = admin.get("/v1/cluster").await.expect(200).json();
     assert_eq!(
@@ -46,9 +52,7 @@ async fn a_single_server_reports_its_status() {
     server.assert_invariants().await;
 }
 
-#[tokio::test]
-async fn a_single_server_refuses_moves() {
-    let server = TestServer::plan().hotels(vec![]).open().await;
+async fn a_single_server_refuses_moves(server: &TestServer) {
     let admin = server.admin().await;
     let a_move = json!({"group": "auth/0", "to_node": "n2"});
     let requests = [
@@ -142,9 +146,7 @@ async fn an_operator_signs_in_at_the_node_for_reading_and_recovering_only() {
     assert_eq!(sign_in(text(&rotated["client_secret"])).await.status, 200);
 }
 
-#[tokio::test]
-async fn commands_print_tables_and_json() {
-    let server = TestServer::plan().hotels(vec![]).open().await;
+async fn commands_print_tables_and_json(server: &TestServer) {
     let status = server.operate(&["cluster", "status"]).status();
     assert!(status.contains("healthy") && status.contains("reservations/0"), "{status}");
     for command in ["status", "nodes", "groups", "moves"] {

@@ -75,48 +75,6 @@ pub fn path(reservation: &Value, action: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_deposit_is_paid_now_and_the_rest_is_charged_when_it_is_due() {
-    let inn = Inn::open().await;
-    let offer = inn.partner.offers(&inn.id, &Stay::from_day(30, 3)).await.remove(0);
-    let (payment, fees) = (&offer["payment"], &offer["cancellation"]);
-    assert_eq!(
-        json!([payment["due"], payment["due_now"]["amount"], payment["later"][0]["amount"]]),
-        json!(["deposit", 9_000, 21_000])
-    );
-    assert!(text(&payment["later"][0]["at"]).starts_with(&day(23)), "{payment}");
-    assert_eq!(json!([fees["fee"]["amount"], fees["steps"][0]["fee"]["amount"]]), json!([10_000, 30_000]));
-
-    let held = inn.hold("Deposit", "ann@guest.example").await;
-    let refused =
-        inn.partner.post(&path(&held, "confirm"), &json!({})).await.problem(409, "payment-required");
-    assert_eq!(refused["awaits"], "payment");
-    let deposit = inn.partner.settled(inn.partner.pay(&held, "pm_card_visa").await).await;
-    let booked = inn.partner.reservation(&held).await;
-    assert_eq!(
-        json!([deposit["amount"], booked["status"], booked["balance"]["amount"], booked["payment"]["card"]]),
-        json!([9_000, "confirmed", 21_000, "Visa •••• 4242"])
-    );
-    let receipt =
-        inn.partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&deposit["id"]))).await.expect(200);
-    assert!(
-        pdf_text(&receipt.bytes)
-            .is_none_or(|receipt| receipt.contains("Due later") && receipt.contains("210.00"))
-    );
-
-    inn.advance(22, 20).await;
-    inn.server.wait_until_outboxes_empty().await;
-    assert_eq!(inn.partner.reservation(&held).await["paid"]["amount"], 9_000);
-    inn.advance(23, 20).await;
-    let paid = inn.once(&held, "/balance/amount", json!(0)).await;
-    assert_eq!(json!([paid["paid"]["amount"], paid["payment"]["later"]]), json!([30_000, null]));
-    // Both payments are refunded.
-    inn.partner.post(&path(&held, "cancel"), &json!({})).await.expect(200);
-    let refunded = inn.once(&held, "/refund/status", json!("succeeded")).await;
-    assert_eq!(refunded["refund"]["total"]["amount"], 30_000);
-    inn.close().await;
-}
-
-#[tokio::test]
 async fn a_restored_store_repeats_no_charge_and_charges_no_booking_that_was_cancelled() {
     let mut inn = Inn::open().await;
     let (client, secret) =
@@ -368,4 +326,56 @@ async fn the_fee_of_a_guaranteed_room_is_charged_although_only_a_prepaid_one_is_
     assert_eq!(left["fee_if_cancelled_now"]["amount"], 27_000, "cancelling one by one is no cheaper");
     inn.once(&held, "/paid/amount", json!(37_000)).await;
     inn.close().await;
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_deposit_is_paid_now_and_the_rest_is_charged_when_it_is_due() {
+        let inn = Inn::open().await;
+        let offer = inn.partner.offers(&inn.id, &Stay::from_day(30, 3)).await.remove(0);
+        let (payment, fees) = (&offer["payment"], &offer["cancellation"]);
+        assert_eq!(
+            json!([payment["due"], payment["due_now"]["amount"], payment["later"][0]["amount"]]),
+            json!(["deposit", 9_000, 21_000])
+        );
+        assert!(text(&payment["later"][0]["at"]).starts_with(&day(23)), "{payment}");
+        assert_eq!(
+            json!([fees["fee"]["amount"], fees["steps"][0]["fee"]["amount"]]),
+            json!([10_000, 30_000])
+        );
+
+        let held = inn.hold("Deposit", "ann@guest.example").await;
+        let refused =
+            inn.partner.post(&path(&held, "confirm"), &json!({})).await.problem(409, "payment-required");
+        assert_eq!(refused["awaits"], "payment");
+        let deposit = inn.partner.settled(inn.partner.pay(&held, "pm_card_visa").await).await;
+        let booked = inn.partner.reservation(&held).await;
+        assert_eq!(
+            json!([
+                deposit["amount"],
+                booked["status"],
+                booked["balance"]["amount"],
+                booked["payment"]["card"]
+            ]),
+            json!([9_000, "confirmed", 21_000, "Visa •••• 4242"])
+        );
+        let receipt =
+            inn.partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&deposit["id"]))).await.expect(200);
+        let receipt = pdf_text(&receipt.bytes);
+        assert!(receipt.contains("Due later") && receipt.contains("210.00"), "{receipt}");
+
+        inn.advance(22, 20).await;
+        inn.server.wait_until_outboxes_empty().await;
+        assert_eq!(inn.partner.reservation(&held).await["paid"]["amount"], 9_000);
+        inn.advance(23, 20).await;
+        let paid = inn.once(&held, "/balance/amount", json!(0)).await;
+        assert_eq!(json!([paid["paid"]["amount"], paid["payment"]["later"]]), json!([30_000, null]));
+        // Both payments are refunded.
+        inn.partner.post(&path(&held, "cancel"), &json!({})).await.expect(200);
+        let refunded = inn.once(&held, "/refund/status", json!("succeeded")).await;
+        assert_eq!(refunded["refund"]["total"]["amount"], 30_000);
+        inn.close().await;
+    }
 }

@@ -61,57 +61,9 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
 }
 
 fn assert_states_no_tax(receipt: &[u8], amount: &str) {
-    let Some(read) = pdf_text(receipt) else { return };
+    let read = pdf_text(receipt);
     assert!(read.contains(amount) && read.contains("not an invoice or a tax document"), "{read}");
     assert!(!read.contains('%') && !read.contains("City tax"), "{read}");
-}
-
-#[tokio::test]
-async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
-    let mut berlin = hotel("berlin", "Haus am Park", 5);
-    berlin["taxes"] = json!([
-        {"name": "VAT", "percent": 7, "included": true, "applies_to": "room"},
-        {"name": "VAT", "percent": 19, "included": true, "applies_to": "meals"},
-        {"name": "City tax", "percent": 7.5, "base": "net", "applies_to": "room", "kind": "tourist"},
-        {"name": "Old levy", "kind": "sales", "percent": 9.975, "valid_until": "2020-12-31"},
-    ]);
-    berlin["room_types"][0]["rate_plans"] = json!([{"name": "Saver", "amount": 13_080, "meal_plan": "breakfast",
-        "meal_amount": 1_190, "cancellation": {"fee_percent": 100}}]);
-    let server = TestServer::plan().hotels(vec![berlin.clone()]).open().await;
-    server.wait_until_outboxes_empty().await;
-    let partner = server.booker().await;
-    let (id, stay) = (server.hotel_id("berlin").await, Stay::from_day(40, 1));
-    let offer = partner.offers(&id, &stay).await.remove(0);
-    let tax = |name: &str, percent: f64, base: i64, amount: i64| {
-        let kind = if name == "VAT" { "vat" } else { "tourist" };
-        json!({"name": name, "kind": kind, "percent": percent, "taxable_amount": base, "amount": amount, "included": name == "VAT"})
-    };
-    let taxes =
-        [tax("VAT", 7.0, 10_000, 700), tax("VAT", 19.0, 2_000, 380), tax("City tax", 7.5, 10_000, 750)];
-    assert_eq!((&offer["taxes"], &offer["total"]["amount"]), (&json!(taxes), &json!(13_830)));
-    let found =
-        partner.get(&format!("/v1/search/hotels?city={}&{}", text(&berlin["city"]), stay.query())).await;
-    assert_eq!(found.expect(200).json()["items"][0]["total"], offer["total"]);
-
-    let held = partner.hold(text(&offer["offer"]), "vat@guest.example").await;
-    let payment = partner.pay(&held, "pm_card_visa").await;
-    let receipt =
-        partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
-    assert_states_no_tax(&receipt.bytes, "138.30");
-    let cancel = format!("/v1/reservations/{}/cancel", text(&held["id"]));
-    let cancelled = partner.post(&cancel, &json!({})).await.expect(200).json();
-    assert_eq!((&cancelled["fee"]["amount"], &cancelled["refund"]["amount"]), (&json!(13_080), &json!(750)));
-    server.wait_until_outboxes_empty().await;
-    let path = format!("/v1/payments/{}", text(&payment["id"]));
-    let number =
-        partner.get(&format!("{path}/refund-receipts")).await.expect(200).json()["items"][0]["number"]
-            .clone();
-    let note = partner
-        .get(&format!("{path}/refund-receipts/{}/refund-receipt.pdf", text(&number)))
-        .await
-        .expect(200);
-    assert_states_no_tax(&note.bytes, "7.50");
-    server.assert_invariants().await;
 }
 
 #[tokio::test]
@@ -171,4 +123,59 @@ async fn an_import_that_renames_a_room_type_brings_no_new_rooms() {
         ran.err
     );
     server.assert_invariants().await;
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn every_tax_is_shown_with_its_rate_and_base_and_tourist_tax_is_no_fee() {
+        let mut berlin = hotel("berlin", "Haus am Park", 5);
+        berlin["taxes"] = json!([
+            {"name": "VAT", "percent": 7, "included": true, "applies_to": "room"},
+            {"name": "VAT", "percent": 19, "included": true, "applies_to": "meals"},
+            {"name": "City tax", "percent": 7.5, "base": "net", "applies_to": "room", "kind": "tourist"},
+            {"name": "Old levy", "kind": "sales", "percent": 9.975, "valid_until": "2020-12-31"},
+        ]);
+        berlin["room_types"][0]["rate_plans"] = json!([{"name": "Saver", "amount": 13_080, "meal_plan": "breakfast",
+            "meal_amount": 1_190, "cancellation": {"fee_percent": 100}}]);
+        let server = TestServer::plan().hotels(vec![berlin.clone()]).open().await;
+        server.wait_until_outboxes_empty().await;
+        let partner = server.booker().await;
+        let (id, stay) = (server.hotel_id("berlin").await, Stay::from_day(40, 1));
+        let offer = partner.offers(&id, &stay).await.remove(0);
+        let tax = |name: &str, percent: f64, base: i64, amount: i64| {
+            let kind = if name == "VAT" { "vat" } else { "tourist" };
+            json!({"name": name, "kind": kind, "percent": percent, "taxable_amount": base, "amount": amount, "included": name == "VAT"})
+        };
+        let taxes =
+            [tax("VAT", 7.0, 10_000, 700), tax("VAT", 19.0, 2_000, 380), tax("City tax", 7.5, 10_000, 750)];
+        assert_eq!((&offer["taxes"], &offer["total"]["amount"]), (&json!(taxes), &json!(13_830)));
+        let found =
+            partner.get(&format!("/v1/search/hotels?city={}&{}", text(&berlin["city"]), stay.query())).await;
+        assert_eq!(found.expect(200).json()["items"][0]["total"], offer["total"]);
+
+        let held = partner.hold(text(&offer["offer"]), "vat@guest.example").await;
+        let payment = partner.pay(&held, "pm_card_visa").await;
+        let receipt =
+            partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
+        assert_states_no_tax(&receipt.bytes, "138.30");
+        let cancel = format!("/v1/reservations/{}/cancel", text(&held["id"]));
+        let cancelled = partner.post(&cancel, &json!({})).await.expect(200).json();
+        assert_eq!(
+            (&cancelled["fee"]["amount"], &cancelled["refund"]["amount"]),
+            (&json!(13_080), &json!(750))
+        );
+        server.wait_until_outboxes_empty().await;
+        let path = format!("/v1/payments/{}", text(&payment["id"]));
+        let number =
+            partner.get(&format!("{path}/refund-receipts")).await.expect(200).json()["items"][0]["number"]
+                .clone();
+        let note = partner
+            .get(&format!("{path}/refund-receipts/{}/refund-receipt.pdf", text(&number)))
+            .await
+            .expect(200);
+        assert_states_no_tax(&note.bytes, "7.50");
+        server.assert_invariants().await;
+    }
 }

@@ -90,143 +90,6 @@ async fn write_at_the_desk(admin: &Caller, hotel: &str, stay: &Value) -> String 
     text(&walk_in["id"]).to_owned()
 }
 
-#[tokio::test]
-async fn an_erased_guest_leaves_no_trace_on_the_disk() {
-    let mut server = TestServer::open().await;
-    let (admin, partner, river) =
-        (server.admin().await, server.booker().await, server.hotel_id("river").await);
-    let token = register(&server).await;
-    let guest = Person::new(EMAIL, PASSWORD).signed_in(&server, SCOPES).await;
-    let (stay, payment) = book(&guest, &river, 2, json!({})).await;
-    let walk_in = write_at_the_desk(&admin, &river, &stay).await;
-    let offer = partner.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
-    let named = json!({"offer": null, "stays": [{"offer": offer, "guest_name": "Quaxley senior"}]});
-    let (cancelled, _) = book(&partner, &river, 30, named).await;
-    partner.post(&path(&cancelled, "/cancel"), &json!({})).await.expect(200);
-    let (moved, _) =
-        book(&partner, &river, 40, json!({"requests": "None", "guest": {"name": "Ann", "email": EMAIL}}))
-            .await;
-    let other = json!({"guest": {"name": "Ann", "email": "ann@guest.example"}});
-    partner.patch(&path(&moved, ""), &other).await.expect(200);
-
-    // Until the address is verified, it may be another person's.
-    let own = || async { guest.get("/v1/users/me/export").await.expect(200).json() };
-    assert_eq!(own().await["reservations"].as_array().unwrap().len(), 1);
-    server.anyone().post("/v1/users/verify-email", &json!({"token": token})).await.expect(204);
-    assert_eq!(own().await["reservations"].as_array().unwrap().len(), 2);
-    let app = Person::new(EMAIL, PASSWORD).signed_in(&server, "profile").await;
-    app.get("/v1/users/me/export").await.expect(403);
-
-    let refused = server.operate(&["privacy", "erase", EMAIL]).refused();
-    assert!(refused.contains(&format!("has a stay until {}", day(3))), "{refused}");
-    advance(&admin, &river, 10).await;
-    let review = json!({"score": 9, "author": NAME, "text": "The Quaxleys will return."});
-    guest.put(&path(&stay, "/review"), &review).await.expect(204);
-    server.wait_until_outboxes_empty().await;
-    let export: Value =
-        serde_json::from_str(&server.operate(&["privacy", "export", &EMAIL.to_uppercase()]).done()).unwrap();
-    assert_eq!((&export["user"]["name"], &export["reviews"][0]["author"]), (&json!(NAME), &json!(NAME)));
-    assert_eq!(export["reservations"][0]["requests"], "A cot for Quaxley junior");
-    assert_eq!(export["reservations"][1]["stays"][0]["guest_name"], "Quaxley senior");
-    assert_eq!(export["former_reservation_ids"], json!([moved["id"]]));
-    assert_eq!(export["payments"].as_array().unwrap().len(), 4);
-    assert_eq!(export["reservations"][0]["other_texts"], json!(["Flowers for Quaxley", "Quaxley-1"]));
-    assert_eq!(export["guest_records"][0]["note_texts"], json!(["Quaxley likes the garden"]));
-    let link = server.mail(EMAIL, "confirmed").await.link(&format!("{}/bookings/", server.url)).unwrap();
-    assert!(files_with_traces(&server.data).len() > 3);
-    let new = json!({"email": "quaxley@new.example", "password": PASSWORD});
-    guest.put("/v1/users/me/email", &new).await.expect(200);
-    server.wait_until_outboxes_empty().await;
-
-    let before = admin.reservation(&stay).await;
-    assert!(server.operate(&["privacy", "export", &walk_in]).done().contains("Yolanda"));
-    assert!(server.operate(&["privacy", "erase", &walk_in]).done().starts_with("Removed: 1 guest record."));
-    let erased = server.operate(&["privacy", "erase", EMAIL, "--now"]).done();
-    assert!(erased.contains("Erased: the account, 3 reservations, 4 payments, 1 review."), "{erased}");
-    assert_eq!(files_with_traces(&server.data), [] as [PathBuf; 0]);
-    let after = admin.reservation(&stay).await;
-    assert_eq!(after["guest"], json!({"name": "Anonymised guest"}));
-    assert_eq!((&after["total"], &after["paid"]), (&before["total"], &before["paid"]));
-    assert_eq!(admin.reservation(&moved).await["guest"]["email"], "ann@guest.example");
-    server.anyone().get(link.trim_start_matches(&server.url)).await.expect(410);
-    let receipt = admin.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
-    if let Some(receipt) = test_support::pdf_text(&receipt.bytes) {
-        assert!(
-            receipt.contains("Anonymised guest") && receipt.contains(text(&payment["receipt_number"])),
-            "{receipt}"
-        );
-    }
-    server.assert_invariants().await;
-    server.stop();
-    assert_eq!(stores_with_traces(&server.data), [""; 0]);
-    server.start().await;
-    assert!(server.operate(&["privacy", "erase", EMAIL]).done().starts_with("No account"));
-}
-
-#[tokio::test]
-async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
-    let mut server = TestServer::open().await;
-    let (admin, partner) = (server.admin().await, server.booker().await);
-    let (river, attic) = (server.hotel_id("river").await, server.hotel_id("attic").await);
-    register(&server).await;
-    admin.patch(&format!("/v1/hotels/{river}"), &json!({"vat_id": "PL5260250274"})).await.expect(200);
-    let invoice = json!({"invoice_address": {"name": "Acme", "address": "Am Markt 1, Lübeck"}});
-    let ((invoiced, payment), (elsewhere, _)) =
-        (book(&partner, &river, 2, invoice).await, book(&partner, &attic, 20, json!({})).await);
-    advance(&admin, &river, 10).await;
-    let (id, secret) = server.new_client("hotel:manage", &[&river]).await;
-    let (manager, request) = (server.sign_in(&id, &secret).await, json!({"email": EMAIL}));
-    let export = manager.post("/v1/privacy/exports", &request).await.expect(200).json();
-    assert!(
-        export.get("user").is_none() && export["reservations"].as_array().unwrap().len() == 1,
-        "{export}"
-    );
-    manager.post("/v1/privacy/erasures", &json!({"email": "nobody"})).await.complains_of(
-        400,
-        "invalid-request",
-        "/email",
-    );
-    admin.post("/v1/privacy/erasures", &request).await.problem(409, "data-still-needed");
-
-    let erased = manager.post("/v1/privacy/erasures", &request).await.expect(200).json();
-    assert_eq!((&erased["account_closed"], &erased["reservation_count"]), (&json!(false), &json!(1)));
-    // The invoice is issued in the night after the departure.
-    let year: i32 = day(4)[..4].parse().unwrap();
-    assert_eq!(erased["kept"][0]["reservation_id"], invoiced["id"]);
-    assert_eq!(erased["kept"][0]["until"], format!("{}-12-31", year + 10));
-    server.kill();
-    server.start().await;
-    assert_eq!(partner.reservation(&invoiced).await["guest"]["email"], json!(null));
-    assert_eq!(partner.reservation(&elsewhere).await["guest"]["email"], EMAIL);
-    let receipt =
-        partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
-    if let Some(receipt) = test_support::pdf_text(&receipt.bytes) {
-        assert!(receipt.contains(NAME) && receipt.contains("Am Markt 1"), "{receipt}");
-    }
-    assert_eq!(admin.post("/v1/privacy/exports", &request).await.expect(200).json()["user"]["email"], EMAIL);
-}
-
-#[tokio::test]
-async fn old_stays_holds_accounts_and_mail_files_are_erased_and_leave_the_disk_by_themselves() {
-    let Some(clock) = WallClock::new() else { return };
-    let server = after_retention(&clock).await;
-    require_no_traces_at(server, &clock, "+41d").await;
-}
-
-#[tokio::test]
-async fn an_erased_name_leaves_the_disk_within_a_day_although_the_vacuum_of_retention_waits() {
-    let Some(clock) = WallClock::new() else { return };
-    let server = after_retention(&clock).await;
-    let (admin, river) = (server.admin().await, server.hotel_id("river").await);
-    let held = hold(&admin, &river, 40, json!({})).await;
-    admin.post(&path(&held, "/cancel"), &json!({})).await.expect(200);
-    let erased = admin.post("/v1/privacy/erasures", &json!({"email": EMAIL})).await.expect(200).json();
-    // The name is also in the old bytes of a payment, which this erasure does not find.
-    assert_eq!((&erased["reservation_count"], &erased["payment_count"]), (&json!(1), &json!(0)));
-    server.wait_until_outboxes_empty().await;
-    require_no_traces_at(server, &clock, "+11d").await;
-}
-
 /// A server that is ten days ahead, where retention has erased the guest's stay, hold and account.
 async fn after_retention(clock: &WallClock) -> TestServer {
     let mut plan = TestServer::plan().variable("NO_FAKE_STAT", "1");
@@ -307,4 +170,150 @@ async fn a_guest_to_whom_the_hotel_owes_cash_is_not_erased() {
     let refused =
         admin.post("/v1/privacy/erasures", &json!({"email": EMAIL})).await.problem(409, "data-still-needed");
     assert!(text(&refused["detail"]).contains("staff must settle"), "{refused}");
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn an_erased_guest_leaves_no_trace_on_the_disk() {
+        let mut server = TestServer::open().await;
+        let (admin, partner, river) =
+            (server.admin().await, server.booker().await, server.hotel_id("river").await);
+        let token = register(&server).await;
+        let guest = Person::new(EMAIL, PASSWORD).signed_in(&server, SCOPES).await;
+        let (stay, payment) = book(&guest, &river, 2, json!({})).await;
+        let walk_in = write_at_the_desk(&admin, &river, &stay).await;
+        let offer = partner.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
+        let named = json!({"offer": null, "stays": [{"offer": offer, "guest_name": "Quaxley senior"}]});
+        let (cancelled, _) = book(&partner, &river, 30, named).await;
+        partner.post(&path(&cancelled, "/cancel"), &json!({})).await.expect(200);
+        let (moved, _) =
+            book(&partner, &river, 40, json!({"requests": "None", "guest": {"name": "Ann", "email": EMAIL}}))
+                .await;
+        let other = json!({"guest": {"name": "Ann", "email": "ann@guest.example"}});
+        partner.patch(&path(&moved, ""), &other).await.expect(200);
+
+        // Until the address is verified, it may be another person's.
+        let own = || async { guest.get("/v1/users/me/export").await.expect(200).json() };
+        assert_eq!(own().await["reservations"].as_array().unwrap().len(), 1);
+        server.anyone().post("/v1/users/verify-email", &json!({"token": token})).await.expect(204);
+        assert_eq!(own().await["reservations"].as_array().unwrap().len(), 2);
+        let app = Person::new(EMAIL, PASSWORD).signed_in(&server, "profile").await;
+        app.get("/v1/users/me/export").await.expect(403);
+
+        let refused = server.operate(&["privacy", "erase", EMAIL]).refused();
+        assert!(refused.contains(&format!("has a stay until {}", day(3))), "{refused}");
+        advance(&admin, &river, 10).await;
+        let review = json!({"score": 9, "author": NAME, "text": "The Quaxleys will return."});
+        guest.put(&path(&stay, "/review"), &review).await.expect(204);
+        server.wait_until_outboxes_empty().await;
+        let export: Value =
+            serde_json::from_str(&server.operate(&["privacy", "export", &EMAIL.to_uppercase()]).done())
+                .unwrap();
+        assert_eq!((&export["user"]["name"], &export["reviews"][0]["author"]), (&json!(NAME), &json!(NAME)));
+        assert_eq!(export["reservations"][0]["requests"], "A cot for Quaxley junior");
+        assert_eq!(export["reservations"][1]["stays"][0]["guest_name"], "Quaxley senior");
+        assert_eq!(export["former_reservation_ids"], json!([moved["id"]]));
+        assert_eq!(export["payments"].as_array().unwrap().len(), 4);
+        assert_eq!(export["reservations"][0]["other_texts"], json!(["Flowers for Quaxley", "Quaxley-1"]));
+        assert_eq!(export["guest_records"][0]["note_texts"], json!(["Quaxley likes the garden"]));
+        let link = server.mail(EMAIL, "confirmed").await.link(&format!("{}/bookings/", server.url)).unwrap();
+        assert!(files_with_traces(&server.data).len() > 3);
+        let new = json!({"email": "quaxley@new.example", "password": PASSWORD});
+        guest.put("/v1/users/me/email", &new).await.expect(200);
+        server.wait_until_outboxes_empty().await;
+
+        let before = admin.reservation(&stay).await;
+        assert!(server.operate(&["privacy", "export", &walk_in]).done().contains("Yolanda"));
+        assert!(
+            server.operate(&["privacy", "erase", &walk_in]).done().starts_with("Removed: 1 guest record.")
+        );
+        let erased = server.operate(&["privacy", "erase", EMAIL, "--now"]).done();
+        assert!(erased.contains("Erased: the account, 3 reservations, 4 payments, 1 review."), "{erased}");
+        assert_eq!(files_with_traces(&server.data), [] as [PathBuf; 0]);
+        let after = admin.reservation(&stay).await;
+        assert_eq!(after["guest"], json!({"name": "Anonymised guest"}));
+        assert_eq!((&after["total"], &after["paid"]), (&before["total"], &before["paid"]));
+        assert_eq!(admin.reservation(&moved).await["guest"]["email"], "ann@guest.example");
+        server.anyone().get(link.trim_start_matches(&server.url)).await.expect(410);
+        let receipt =
+            admin.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
+        let receipt = test_support::pdf_text(&receipt.bytes);
+        assert!(
+            receipt.contains("Anonymised guest") && receipt.contains(text(&payment["receipt_number"])),
+            "{receipt}"
+        );
+        server.assert_invariants().await;
+        server.stop();
+        assert_eq!(stores_with_traces(&server.data), [""; 0]);
+        server.start().await;
+        assert!(server.operate(&["privacy", "erase", EMAIL]).done().starts_with("No account"));
+    }
+
+    #[tokio::test]
+    async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
+        let mut server = TestServer::open().await;
+        let (admin, partner) = (server.admin().await, server.booker().await);
+        let (river, attic) = (server.hotel_id("river").await, server.hotel_id("attic").await);
+        register(&server).await;
+        admin.patch(&format!("/v1/hotels/{river}"), &json!({"vat_id": "PL5260250274"})).await.expect(200);
+        let invoice = json!({"invoice_address": {"name": "Acme", "address": "Am Markt 1, Lübeck"}});
+        let ((invoiced, payment), (elsewhere, _)) =
+            (book(&partner, &river, 2, invoice).await, book(&partner, &attic, 20, json!({})).await);
+        advance(&admin, &river, 10).await;
+        let (id, secret) = server.new_client("hotel:manage", &[&river]).await;
+        let (manager, request) = (server.sign_in(&id, &secret).await, json!({"email": EMAIL}));
+        let export = manager.post("/v1/privacy/exports", &request).await.expect(200).json();
+        assert!(
+            export.get("user").is_none() && export["reservations"].as_array().unwrap().len() == 1,
+            "{export}"
+        );
+        manager.post("/v1/privacy/erasures", &json!({"email": "nobody"})).await.complains_of(
+            400,
+            "invalid-request",
+            "/email",
+        );
+        admin.post("/v1/privacy/erasures", &request).await.problem(409, "data-still-needed");
+
+        let erased = manager.post("/v1/privacy/erasures", &request).await.expect(200).json();
+        assert_eq!((&erased["account_closed"], &erased["reservation_count"]), (&json!(false), &json!(1)));
+        // The invoice is issued in the night after the departure.
+        let year: i32 = day(4)[..4].parse().unwrap();
+        assert_eq!(erased["kept"][0]["reservation_id"], invoiced["id"]);
+        assert_eq!(erased["kept"][0]["until"], format!("{}-12-31", year + 10));
+        server.kill();
+        server.start().await;
+        assert_eq!(partner.reservation(&invoiced).await["guest"]["email"], json!(null));
+        assert_eq!(partner.reservation(&elsewhere).await["guest"]["email"], EMAIL);
+        let receipt =
+            partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);
+        let receipt = test_support::pdf_text(&receipt.bytes);
+        assert!(receipt.contains(NAME) && receipt.contains("Am Markt 1"), "{receipt}");
+        assert_eq!(
+            admin.post("/v1/privacy/exports", &request).await.expect(200).json()["user"]["email"],
+            EMAIL
+        );
+    }
+
+    #[tokio::test]
+    async fn old_stays_holds_accounts_and_mail_files_are_erased_and_leave_the_disk_by_themselves() {
+        let clock = WallClock::right();
+        let server = after_retention(&clock).await;
+        require_no_traces_at(server, &clock, "+41d").await;
+    }
+
+    #[tokio::test]
+    async fn an_erased_name_leaves_the_disk_within_a_day_although_the_vacuum_of_retention_waits() {
+        let clock = WallClock::right();
+        let server = after_retention(&clock).await;
+        let (admin, river) = (server.admin().await, server.hotel_id("river").await);
+        let held = hold(&admin, &river, 40, json!({})).await;
+        admin.post(&path(&held, "/cancel"), &json!({})).await.expect(200);
+        let erased = admin.post("/v1/privacy/erasures", &json!({"email": EMAIL})).await.expect(200).json();
+        // The name is also in the old bytes of a payment, which this erasure does not find.
+        assert_eq!((&erased["reservation_count"], &erased["payment_count"]), (&json!(1), &json!(0)));
+        server.wait_until_outboxes_empty().await;
+        require_no_traces_at(server, &clock, "+11d").await;
+    }
 }

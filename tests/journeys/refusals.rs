@@ -118,53 +118,60 @@ async fn raw(server: &TestServer, bytes: &str) -> String {
     String::from_utf8_lossy(&answer).into_owned()
 }
 
-#[tokio::test]
-async fn a_lost_update_is_refused() {
-    let server = TestServer::open().await;
-    let partner = server.booker().await;
-    let hotel = server.hotel_id("river").await;
-    let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;
-    let held = partner.hold(&offer, "etag@guest.example").await;
-    let path = format!("/v1/reservations/{}", text(&held["id"]));
-    let etag = partner.get(&path).await.expect(200).header("etag").to_owned();
-    let change = json!({"guest": {"phone": "+48 600 000 000"}, "requests": "Late arrival"});
-    let changed = partner.patch(&path, &change).if_match(&etag).await.expect(200);
-    assert_ne!(changed.header("etag"), etag);
-    assert_eq!(changed.json()["guest"]["phone"], "+48 600 000 000");
-    partner
-        .patch(&path, &json!({"requests": null}))
-        .if_match(&etag)
-        .await
-        .problem(412, "precondition-failed");
-    let cleared =
-        partner.patch(&path, &json!({"requests": null})).if_match(changed.header("etag")).await.expect(200);
-    assert!(cleared.json().get("requests").is_none(), "{}", cleared.text());
-    partner
-        .post(&format!("{path}/cancel"), &json!({}))
-        .if_match(&etag)
-        .await
-        .problem(412, "precondition-failed");
-    // The same for templates.
-    let keeper = server.partner("templates:manage documents").await;
-    let put = |source: &str| keeper.put("/v1/templates/thanks", &json!({"source": source}));
-    let first = put("# Thank you, {{ name }}").await.expect(200);
-    let second = put("# Thanks, {{ name }}").if_match(first.header("etag")).await.expect(200);
-    put("# Lost").if_match(first.header("etag")).await.problem(412, "precondition-failed");
-    let made = keeper.post("/v1/documents", &json!({"template": "thanks", "data": {"name": "Łucja"}})).await;
-    if let Some(read) = test_support::pdf_text(&made.expect(200).bytes) {
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_lost_update_is_refused() {
+        let server = TestServer::open().await;
+        let partner = server.booker().await;
+        let hotel = server.hotel_id("river").await;
+        let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;
+        let held = partner.hold(&offer, "etag@guest.example").await;
+        let path = format!("/v1/reservations/{}", text(&held["id"]));
+        let etag = partner.get(&path).await.expect(200).header("etag").to_owned();
+        let change = json!({"guest": {"phone": "+48 600 000 000"}, "requests": "Late arrival"});
+        let changed = partner.patch(&path, &change).if_match(&etag).await.expect(200);
+        assert_ne!(changed.header("etag"), etag);
+        assert_eq!(changed.json()["guest"]["phone"], "+48 600 000 000");
+        partner
+            .patch(&path, &json!({"requests": null}))
+            .if_match(&etag)
+            .await
+            .problem(412, "precondition-failed");
+        let cleared = partner
+            .patch(&path, &json!({"requests": null}))
+            .if_match(changed.header("etag"))
+            .await
+            .expect(200);
+        assert!(cleared.json().get("requests").is_none(), "{}", cleared.text());
+        partner
+            .post(&format!("{path}/cancel"), &json!({}))
+            .if_match(&etag)
+            .await
+            .problem(412, "precondition-failed");
+        // The same for templates.
+        let keeper = server.partner("templates:manage documents").await;
+        let put = |source: &str| keeper.put("/v1/templates/thanks", &json!({"source": source}));
+        let first = put("# Thank you, {{ name }}").await.expect(200);
+        let second = put("# Thanks, {{ name }}").if_match(first.header("etag")).await.expect(200);
+        put("# Lost").if_match(first.header("etag")).await.problem(412, "precondition-failed");
+        let made =
+            keeper.post("/v1/documents", &json!({"template": "thanks", "data": {"name": "Łucja"}})).await;
+        let read = test_support::pdf_text(&made.expect(200).bytes);
         assert!(read.contains("Thanks, Łucja"), "{read}");
+        let missing = keeper.post("/v1/documents", &json!({"template": "thanks", "data": {}})).await;
+        assert!(
+            (400..500).contains(&missing.status) && missing.json()["errors"].is_array(),
+            "{}",
+            missing.text()
+        );
+        keeper
+            .delete("/v1/templates/thanks")
+            .if_match(first.header("etag"))
+            .await
+            .problem(412, "precondition-failed");
+        keeper.delete("/v1/templates/thanks").if_match(second.header("etag")).await.expect(204);
+        keeper.get("/v1/templates/thanks").await.problem(404, "not-found");
     }
-    let missing = keeper.post("/v1/documents", &json!({"template": "thanks", "data": {}})).await;
-    assert!(
-        (400..500).contains(&missing.status) && missing.json()["errors"].is_array(),
-        "{}",
-        missing.text()
-    );
-    keeper
-        .delete("/v1/templates/thanks")
-        .if_match(first.header("etag"))
-        .await
-        .problem(412, "precondition-failed");
-    keeper.delete("/v1/templates/thanks").if_match(second.header("etag")).await.expect(204);
-    keeper.get("/v1/templates/thanks").await.problem(404, "not-found");
 }

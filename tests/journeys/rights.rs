@@ -37,8 +37,14 @@ async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations()
 }
 
 #[tokio::test]
-async fn clients_and_invitations_are_only_for_hotels_that_exist() {
+async fn invalid_and_incomplete_grants_give_no_access() {
     let server = TestServer::open().await;
+    clients_and_invitations_are_only_for_hotels_that_exist(&server).await;
+    faults_have_the_same_codes_in_every_service(&server).await;
+    an_omitted_role_grants_nothing(&server).await;
+}
+
+async fn clients_and_invitations_are_only_for_hotels_that_exist(server: &TestServer) {
     let admin = server.admin().await;
     let river = format!("/v1/hotels/{}", server.hotel_id("river").await);
     let unknown = "/v1/hotels/htl_00000000000000000000000000";
@@ -53,9 +59,7 @@ async fn clients_and_invitations_are_only_for_hotels_that_exist() {
     admin.post(&format!("{river}/clients"), &too_wide).await.complains_of(400, "invalid-request", "/scope");
 }
 
-#[tokio::test]
-async fn faults_have_the_same_codes_in_every_service() {
-    let server = TestServer::open().await;
+async fn faults_have_the_same_codes_in_every_service(server: &TestServer) {
     let admin = server.admin().await;
     let webhook =
         json!({"url": "https://partner.example/", "email": "ops", "event_types": ["reservation.created"]});
@@ -67,23 +71,6 @@ async fn faults_have_the_same_codes_in_every_service() {
         let problem = answer.problem(400, "invalid-request");
         let errors = problem["errors"].as_array().unwrap();
         assert!(errors.iter().any(|error| error["code"] == code), "{problem}");
-    }
-}
-
-#[tokio::test]
-async fn a_receipt_does_not_open_its_booking_and_a_template_cannot_break_it() {
-    let server = TestServer::open().await;
-    let partner = server.booker().await;
-    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
-    let paid = partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await;
-    let (admin, path) = (server.admin().await, "/v1/templates/receipt");
-    let refused = admin.put(path, &json!({"source": "# Invoice for {{ guest.name }}"})).await;
-    assert_eq!(refused.status, 422, "{}", refused.text());
-
-    admin.put(path, &json!({"source": "Link: {{ booking.url|default('none') }}"})).await.expect(200);
-    let receipt = partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&paid["id"]))).await.expect(200);
-    if let Some(receipt) = test_support::pdf_text(&receipt.bytes) {
-        assert!(receipt.contains("Link: none"), "{receipt}");
     }
 }
 
@@ -108,6 +95,7 @@ async fn a_former_address_is_told_and_a_new_one_gets_no_text_of_the_sender() {
 #[tokio::test]
 async fn only_the_printed_link_makes_the_first_administrator_and_only_once() {
     let server = TestServer::plan().demo().open().await;
+    assert!(server.log().starts_with("This is a debug build, for the demo"), "{}", server.log());
     let (anyone, link) = (server.anyone(), server.set_up_link().replace(&server.url, ""));
     let later = link.replacen("key=", "key=9", 1);
     for wrong in ["/setup", &link[..link.len() - 1], &later] {
@@ -162,12 +150,10 @@ async fn pending_webhook_deliveries_of_a_lost_hotel_are_dropped() {
     server.assert_invariants().await;
 }
 
-#[tokio::test]
-async fn an_omitted_role_grants_nothing() {
-    let server = TestServer::open().await;
+async fn an_omitted_role_grants_nothing(server: &TestServer) {
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
     let email = "clerk@inn.example";
-    super::sign_in::register(&server, email).await;
+    super::sign_in::register(server, email).await;
     let link = server
         .mail(email, "confirm your address")
         .await
@@ -206,4 +192,25 @@ async fn a_template_that_fails_with_a_booking_gives_way_to_the_built_in_one() {
     partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&paid["id"]))).await.expect(200);
     assert!(server.mail("ann@guest.example", "eceipt").await.pdf().is_some());
     assert!(server.log().contains("a stored template failed"), "{}", server.log());
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_receipt_does_not_open_its_booking_and_a_template_cannot_break_it() {
+        let server = TestServer::open().await;
+        let partner = server.booker().await;
+        let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+        let paid = partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await;
+        let (admin, path) = (server.admin().await, "/v1/templates/receipt");
+        let refused = admin.put(path, &json!({"source": "# Invoice for {{ guest.name }}"})).await;
+        assert_eq!(refused.status, 422, "{}", refused.text());
+
+        admin.put(path, &json!({"source": "Link: {{ booking.url|default('none') }}"})).await.expect(200);
+        let receipt =
+            partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&paid["id"]))).await.expect(200);
+        let receipt = test_support::pdf_text(&receipt.bytes);
+        assert!(receipt.contains("Link: none"), "{receipt}");
+    }
 }

@@ -102,51 +102,6 @@ async fn a_test_of_settings_shows_nothing_of_what_a_port_answered() {
     assert_eq!(logged(&server, "settings.tested").await, 3 * ports.len());
 }
 
-#[tokio::test]
-async fn exports_the_inbox_and_tests_of_settings_need_a_recent_sign_in_and_are_logged() {
-    let Some(clock) = WallClock::new() else { return };
-    let plan = clock
-        .variables()
-        .into_iter()
-        .fold(TestServer::plan(), |plan, (name, value)| plan.variable(&name, value));
-    let mut server = plan.open().await;
-    let (person, cookie) = administrator(&server).await;
-    let (partner, river) = (server.booker().await, server.hotel_id("river").await);
-    for day in [30, 40] {
-        privacy::book(&partner, &river, day, json!({})).await;
-    }
-    let export = |part: &str| format!("/v1/hotels/{river}/export/{part}");
-    let books = format!("/v1/hotels/{river}/books.zip?from={0}&to={0}", test_support::day(0));
-    let paths = [export("reservations?limit=1"), export("invoices"), export("hotel.jsonl"), books];
-    let (client, issued) = person.signed_in_to_app(&server, "books:read exports:read").await;
-    let recent = server.anyone().with_token(text(&issued["access_token"]));
-    let first = recent.get(&paths[0]).await.expect(200).json();
-    for path in &paths[1..] {
-        recent.get(path).await.expect(200);
-    }
-    server.anyone().get("/operate/inbox").header("cookie", &cookie).await.expect(200);
-
-    server.stop();
-    clock.shift("+11m");
-    server.start().await;
-    let stale = refreshed(&server, &client, &issued).await;
-    for path in &paths {
-        stale.get(path).await.problem(403, "stale-sign-in");
-    }
-    // An export that has begun goes on, as long as it has few people.
-    stale.get(&format!("{}&cursor={}", paths[0], text(&first["next_cursor"]))).await.expect(200);
-    for page in [
-        server.anyone().get("/operate/inbox").header("cookie", &cookie).await,
-        try_out(&server, &cookie, "mail", &[("transport", "files")]).await,
-    ] {
-        assert!(page.header("location").starts_with("/sign-in?again=1"), "{}", page.text());
-    }
-    for (kind, count) in [("hotel.exported", 4), ("inbox.read", 1)] {
-        assert_eq!(logged(&server, kind).await, count, "{kind}");
-    }
-    a_form_outlasts_the_sign_in(&server, &person, &cookie).await;
-}
-
 async fn a_form_outlasts_the_sign_in(server: &TestServer, person: &Person, cookie: &str) {
     let post = async |path: &str, cookie: &str, form: &[(&str, &str)]| {
         let request = server.anyone().form(path, form).header("origin", &server.url);
@@ -192,4 +147,53 @@ async fn refreshed(server: &TestServer, client: &str, issued: &Value) -> Caller 
     ];
     let refreshed = server.anyone().form("/oauth/token", &form).await.expect(200).json();
     server.anyone().with_token(text(&refreshed["access_token"]))
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn exports_the_inbox_and_tests_of_settings_need_a_recent_sign_in_and_are_logged() {
+        let clock = WallClock::right();
+        let plan = clock
+            .variables()
+            .into_iter()
+            .fold(TestServer::plan(), |plan, (name, value)| plan.variable(&name, value));
+        let mut server = plan.open().await;
+        let (person, cookie) = administrator(&server).await;
+        let (partner, river) = (server.booker().await, server.hotel_id("river").await);
+        for day in [30, 40] {
+            privacy::book(&partner, &river, day, json!({})).await;
+        }
+        let export = |part: &str| format!("/v1/hotels/{river}/export/{part}");
+        let books = format!("/v1/hotels/{river}/books.zip?from={0}&to={0}", test_support::day(0));
+        let paths = [export("reservations?limit=1"), export("invoices"), export("hotel.jsonl"), books];
+        let (client, issued) = person.signed_in_to_app(&server, "books:read exports:read").await;
+        let recent = server.anyone().with_token(text(&issued["access_token"]));
+        let first = recent.get(&paths[0]).await.expect(200).json();
+        for path in &paths[1..] {
+            recent.get(path).await.expect(200);
+        }
+        server.anyone().get("/operate/inbox").header("cookie", &cookie).await.expect(200);
+
+        server.stop();
+        clock.shift("+11m");
+        server.start().await;
+        let stale = refreshed(&server, &client, &issued).await;
+        for path in &paths {
+            stale.get(path).await.problem(403, "stale-sign-in");
+        }
+        // An export that has begun goes on, as long as it has few people.
+        stale.get(&format!("{}&cursor={}", paths[0], text(&first["next_cursor"]))).await.expect(200);
+        for page in [
+            server.anyone().get("/operate/inbox").header("cookie", &cookie).await,
+            try_out(&server, &cookie, "mail", &[("transport", "files")]).await,
+        ] {
+            assert!(page.header("location").starts_with("/sign-in?again=1"), "{}", page.text());
+        }
+        for (kind, count) in [("hotel.exported", 4), ("inbox.read", 1)] {
+            assert_eq!(logged(&server, kind).await, count, "{kind}");
+        }
+        a_form_outlasts_the_sign_in(&server, &person, &cookie).await;
+    }
 }

@@ -295,53 +295,57 @@ async fn tokens_are_introspected_and_revoked() {
     assert_eq!(with("/oauth/introspect", &token).await.expect(200).json(), json!({"active": false}));
 }
 
-#[tokio::test]
-async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
-    let Some(clock) = test_support::WallClock::new() else { return };
-    let plan = clock
-        .variables()
-        .into_iter()
-        .fold(TestServer::plan(), |plan, (name, value)| plan.variable(&name, value));
-    let mut server = plan.open().await;
-    let person = Person::new("owner@inn.example", "a long sentence");
-    let account = json!({"email": person.email, "password": person.password, "name": "Owner"});
-    server.anyone().post("/v1/users", &account).await.expect(201);
-    let link = server
-        .mail(&person.email, "confirm your address")
-        .await
-        .link(&format!("{}/verify-email", server.url));
-    let token = json!({"token": link.unwrap().split_once("token=").unwrap().1});
-    server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
-    server.operate(&["user", "grant", &person.email, "--administrator"]).done();
-    let scope = "cluster:manage hotel:manage reservations:write";
-    let mut session = Session::begin(&server, &person, scope).await;
-    let (partner, river) = (server.booker().await, server.hotel_id("river").await);
-    let (paid, _) = privacy::book(&partner, &river, 30, json!({})).await;
-    let (unpaid, cancel) =
-        (privacy::hold(&partner, &river, 40, json!({})).await, privacy::path(&paid, "/cancel"));
-    let (mut cookie, credentials) =
-        (String::new(), [("email", &*person.email), ("password", &person.password)]);
-    submit(&server, &mut cookie, ["/sign-in"; 2], &credentials).await;
+mod with_tools {
+    use super::*;
 
-    server.stop();
-    clock.shift("+11m");
-    server.start().await;
-    let stale = session.refreshed(&server).await;
-    stale.get("/v1/clients").await.expect(200);
-    let grant = json!({"email": person.email, "administrator": true, "hotel_ids": []});
-    for refused in [
-        stale.put("/v1/users/roles", &grant).await,
-        stale.post("/v1/cluster/backups", &json!({})).await,
-        stale.post(&cancel, &json!({})).await,
-    ] {
-        assert_eq!((refused.status, &refused.json()["type"]), (403, &json!("/problems/stale-sign-in")));
+    #[tokio::test]
+    async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
+        let clock = test_support::WallClock::right();
+        let plan = clock
+            .variables()
+            .into_iter()
+            .fold(TestServer::plan(), |plan, (name, value)| plan.variable(&name, value));
+        let mut server = plan.open().await;
+        let person = Person::new("owner@inn.example", "a long sentence");
+        let account = json!({"email": person.email, "password": person.password, "name": "Owner"});
+        server.anyone().post("/v1/users", &account).await.expect(201);
+        let link = server
+            .mail(&person.email, "confirm your address")
+            .await
+            .link(&format!("{}/verify-email", server.url));
+        let token = json!({"token": link.unwrap().split_once("token=").unwrap().1});
+        server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
+        server.operate(&["user", "grant", &person.email, "--administrator"]).done();
+        let scope = "cluster:manage hotel:manage reservations:write";
+        let mut session = Session::begin(&server, &person, scope).await;
+        let (partner, river) = (server.booker().await, server.hotel_id("river").await);
+        let (paid, _) = privacy::book(&partner, &river, 30, json!({})).await;
+        let (unpaid, cancel) =
+            (privacy::hold(&partner, &river, 40, json!({})).await, privacy::path(&paid, "/cancel"));
+        let (mut cookie, credentials) =
+            (String::new(), [("email", &*person.email), ("password", &person.password)]);
+        submit(&server, &mut cookie, ["/sign-in"; 2], &credentials).await;
+
+        server.stop();
+        clock.shift("+11m");
+        server.start().await;
+        let stale = session.refreshed(&server).await;
+        stale.get("/v1/clients").await.expect(200);
+        let grant = json!({"email": person.email, "administrator": true, "hotel_ids": []});
+        for refused in [
+            stale.put("/v1/users/roles", &grant).await,
+            stale.post("/v1/cluster/backups", &json!({})).await,
+            stale.post(&cancel, &json!({})).await,
+        ] {
+            assert_eq!((refused.status, &refused.json()["type"]), (403, &json!("/problems/stale-sign-in")));
+        }
+        let at_desk = format!("/desk/{river}/bookings/{}", text(&paid["id"]));
+        let next = submit(&server, &mut cookie, [&at_desk, &format!("{at_desk}/cancel")], &[]).await;
+        assert!(next.starts_with("/sign-in?again=1"), "{next}");
+        stale.post(&privacy::path(&unpaid, "/cancel"), &json!({})).await.expect(200);
+        let recent = person.signed_in(&server, scope).await;
+        recent.post(&cancel, &json!({})).await.expect(200);
+        recent.put("/v1/users/roles", &grant).await.expect(200);
+        server.admin().await.put("/v1/users/roles", &grant).await.expect(200);
     }
-    let at_desk = format!("/desk/{river}/bookings/{}", text(&paid["id"]));
-    let next = submit(&server, &mut cookie, [&at_desk, &format!("{at_desk}/cancel")], &[]).await;
-    assert!(next.starts_with("/sign-in?again=1"), "{next}");
-    stale.post(&privacy::path(&unpaid, "/cancel"), &json!({})).await.expect(200);
-    let recent = person.signed_in(&server, scope).await;
-    recent.post(&cancel, &json!({})).await.expect(200);
-    recent.put("/v1/users/roles", &grant).await.expect(200);
-    server.admin().await.put("/v1/users/roles", &grant).await.expect(200);
 }

@@ -110,7 +110,7 @@ async fn response(admin: &Caller, path: &str) -> Value {
     match path.rsplit_once('.') {
         Some((_, "pdf")) => {
             let text = tokio::task::spawn_blocking(move || pdf_text(&answer.bytes)).await.unwrap();
-            json!(text.expect("the tools for PDF files").split_whitespace().collect::<Vec<_>>().join(" "))
+            json!(text.split_whitespace().collect::<Vec<_>>().join(" "))
         }
         Some((_, "xml")) => json!(answer.text()),
         _ if path.contains("/books?") => answer.json()["closed_days"].take(),

@@ -63,14 +63,12 @@ pub struct Site {
 }
 
 impl Past {
-    /// `None` if a tool is missing.
-    pub async fn prepare() -> Option<Self> {
+    pub async fn prepare() -> Self {
         let make = test_support::workspace().join("openapi/sdk/python/make");
         let installed = (Ran::of(Command::new(make).arg("tools")).code == Some(0)).then_some(());
         let remedy = "openapi/sdk/run tools python says how to install them";
-        prerequisites::require("the tools of the python SDK", remedy, installed)?;
-        prerequisites::program("qpdf").zip(prerequisites::program("pdftotext"))?;
-        Some(Self { beds24: Arc::new(beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap()) })
+        prerequisites::require("the tools of the python SDK", remedy, installed);
+        Self { beds24: Arc::new(beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap()) }
     }
 
     /// The environment that every node needs.

@@ -34,9 +34,9 @@ pub struct Recording {
 pub struct Files(TempDir);
 
 impl Recording {
-    /// Records a program into a new folder. `None` if a tool is missing.
-    pub async fn make(program: &Path, folder: &Path) -> Option<Self> {
-        let (past, files) = (Past::prepare().await?, Files(tempfile::tempdir().unwrap()));
+    /// Records a program into a new folder.
+    pub async fn make(program: &Path, folder: &Path) -> Self {
+        let (past, files) = (Past::prepare().await, Files(tempfile::tempdir().unwrap()));
         let plan = TestServer::plan().localhost().variables(to_folder(&files.target()));
         let (mut server, site) = past.serve(plan, program, &files.data()).await;
         prologue::set_up(&server).await;
@@ -54,7 +54,7 @@ impl Recording {
         let mut tar = Command::new("tar");
         tar.args(["--create", "--gzip", "--sparse", "--exclude", "*.eml", "--file"]).arg(folder.join(FILES));
         Ran::of(tar.arg("--directory").arg(files.0.path()).args(["data", "full.backup", "target"])).done();
-        Some(Self { folder: folder.to_owned(), expected })
+        Self { folder: folder.to_owned(), expected }
     }
 
     pub fn open(folder: &Path) -> Self {
@@ -93,12 +93,6 @@ pub async fn serve(program: &Path, data: &Path) -> TestServer {
 impl Files {
     pub fn data(&self) -> PathBuf {
         self.0.path().join("data")
-    }
-
-    /// The numbers of the rules that have made the recording, by service.
-    pub fn rules(&self) -> serde_json::Value {
-        let metadata = std::fs::read(self.data().join("node.json")).unwrap();
-        serde_json::from_slice::<serde_json::Value>(&metadata).unwrap()["rules"].take()
     }
 
     pub fn full_backup(&self) -> PathBuf {

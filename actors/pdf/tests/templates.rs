@@ -233,59 +233,6 @@ fn who_may() {
 }
 
 #[test]
-fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
-    let bench = Bench::new(Pdf);
-    let render = |caller: &Principal, template: &str| {
-        let data_json = crate::tools::example(template).to_string();
-        bench.call(caller, RenderDocument { template: template.into(), data_json, issued: None })
-    };
-    let scopes = |scopes: &[&str]| Principal {
-        subject: "usr_2".into(),
-        scopes: scopes.iter().map(|scope| (*scope).to_owned()).collect(),
-        ..Principal::default()
-    };
-    for (template, owner, others) in [
-        ("confirmation", "reservations", ["payments", "ui"].as_slice()),
-        ("receipt", "payments", &["reservations"]),
-        ("receipt", "ui", &[]),
-    ] {
-        let valid = render(&Principal::service(owner), template).expect("the owner renders it");
-        crate::tools::check(&valid);
-        let text = crate::tools::text(&valid);
-        assert!(text.is_none_or(|text| !text.contains("PREVIEW")), "{template} of {owner}");
-        let refused = Err(Refusal::Reserved(template.into()));
-        for other in others {
-            assert_eq!(render(&Principal::service(other), template), refused, "{template} of {other}");
-        }
-        assert_eq!(render(&scopes(&["documents"]), template), refused, "{template}");
-        let preview = render(&scopes(&["documents", "templates:manage"]), template).expect("a preview");
-        assert_ne!(preview, valid);
-        if let Some(text) = crate::tools::text(&preview) {
-            assert!(text.contains("PREVIEW – not a valid document"), "{text}");
-        }
-    }
-    // An overridden built-in template stays reserved, and a template of one's own does not.
-    bench.call(&manager(), put("receipt", "# Receipt {{ number }}", None)).expect("stored");
-    bench.call(&manager(), put("letter", "Hello", None)).expect("stored");
-    assert_eq!(render(&scopes(&["documents"]), "receipt"), Err(Refusal::Reserved("receipt".into())));
-    let letter = RenderDocument { template: "letter".into(), data_json: "{}".into(), issued: None };
-    assert!(bench.call(&scopes(&["documents"]), letter).is_ok());
-}
-
-#[test]
-fn a_tax_number_is_not_called_a_vat_id() {
-    for (name, party) in [("receipt", "hotel"), ("refund-receipt", "hotel"), ("tax-invoice", "seller")] {
-        let (mut data, number) = (crate::tools::example(name), "139/234/56789");
-        data["language"] = "de".into();
-        data[party]["vat_id"] = number.into();
-        data[party]["is_vat_id"] = guest_texts::is_vat_id(number).into();
-        let source = pdf::builtin::source(name).unwrap();
-        let document = pdf::document(source, &data.to_string(), pdf::Purpose::Document).unwrap();
-        assert!(crate::tools::text(&document).is_none_or(|text| text.contains("Steuernummer")), "{name}");
-    }
-}
-
-#[test]
 fn an_issued_text_is_drawn_in_place_of_the_built_in_template() {
     let bench = Bench::new(Pdf);
     let render = |caller: &Principal, issued: Option<&str>| {
@@ -301,4 +248,60 @@ fn an_issued_text_is_drawn_in_place_of_the_built_in_template() {
     assert_eq!(render(&manager(), Some(issued)), render(&manager(), None), "a preview shows the template");
     bench.call(&manager(), put("receipt", "# Our own", None)).expect("stored");
     assert_eq!(Ok(render(&owner, Some(issued))), drawn("# Our own"));
+}
+
+mod with_tools {
+    use super::*;
+
+    #[test]
+    fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
+        let bench = Bench::new(Pdf);
+        let render = |caller: &Principal, template: &str| {
+            let data_json = crate::tools::example(template).to_string();
+            bench.call(caller, RenderDocument { template: template.into(), data_json, issued: None })
+        };
+        let scopes = |scopes: &[&str]| Principal {
+            subject: "usr_2".into(),
+            scopes: scopes.iter().map(|scope| (*scope).to_owned()).collect(),
+            ..Principal::default()
+        };
+        for (template, owner, others) in [
+            ("confirmation", "reservations", ["payments", "ui"].as_slice()),
+            ("receipt", "payments", &["reservations"]),
+            ("receipt", "ui", &[]),
+        ] {
+            let valid = render(&Principal::service(owner), template).expect("the owner renders it");
+            crate::tools::check(&valid);
+            let text = crate::tools::text(&valid);
+            assert!(!text.contains("PREVIEW"), "{template} of {owner}");
+            let refused = Err(Refusal::Reserved(template.into()));
+            for other in others {
+                assert_eq!(render(&Principal::service(other), template), refused, "{template} of {other}");
+            }
+            assert_eq!(render(&scopes(&["documents"]), template), refused, "{template}");
+            let preview = render(&scopes(&["documents", "templates:manage"]), template).expect("a preview");
+            assert_ne!(preview, valid);
+            let text = crate::tools::text(&preview);
+            assert!(text.contains("PREVIEW – not a valid document"), "{text}");
+        }
+        // An overridden built-in template stays reserved, and a template of one's own does not.
+        bench.call(&manager(), put("receipt", "# Receipt {{ number }}", None)).expect("stored");
+        bench.call(&manager(), put("letter", "Hello", None)).expect("stored");
+        assert_eq!(render(&scopes(&["documents"]), "receipt"), Err(Refusal::Reserved("receipt".into())));
+        let letter = RenderDocument { template: "letter".into(), data_json: "{}".into(), issued: None };
+        assert!(bench.call(&scopes(&["documents"]), letter).is_ok());
+    }
+
+    #[test]
+    fn a_tax_number_is_not_called_a_vat_id() {
+        for (name, party) in [("receipt", "hotel"), ("refund-receipt", "hotel"), ("tax-invoice", "seller")] {
+            let (mut data, number) = (crate::tools::example(name), "139/234/56789");
+            data["language"] = "de".into();
+            data[party]["vat_id"] = number.into();
+            data[party]["is_vat_id"] = guest_texts::is_vat_id(number).into();
+            let source = pdf::builtin::source(name).unwrap();
+            let document = pdf::document(source, &data.to_string(), pdf::Purpose::Document).unwrap();
+            assert!(crate::tools::text(&document).contains("Steuernummer"), "{name}");
+        }
+    }
 }

@@ -37,32 +37,48 @@ const ALL_ROOMS: &str = "listRooms";
 const GROWTH_ROWS: i64 = 20;
 
 #[test]
-fn neither_ten_years_of_past_nor_more_rooms_add_rows_to_a_page_operation_or_timer() {
-    let counter = RowCounter::default();
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    // The clock and the counter belong to this thread, so that other tests of the process are not affected.
-    ProcessClock::simulated(0)
-        .enter(|| metrics::with_local_recorder(&counter, || runtime.block_on(Box::pin(compare(&counter)))));
+fn ten_years_of_past_add_no_rows_to_a_page_operation_or_timer() {
+    check(compare_ages);
 }
 
-async fn compare(counter: &RowCounter) {
-    let (script, mut scene) = (Script::read(), Scene::start(Server::start).await);
-    scene.steps.extend(script.steps.clone());
-    let mut run = Run { script, scene, counter };
-    let (cases, empty) = (run.cases(), run.save());
-    let [opening, past, recent, crowd] =
-        ["opening", "past", "recent", "crowd"].map(|name| run.script.expanded(&[name.to_owned()]));
-    // The server is equally old in both, so that its keys rotate on the same days.
-    let idle: Vec<_> = past.iter().filter(|step| step.starts_with("days ")).cloned().collect();
-    run.live(&[&opening[..], &past, &recent].concat()).await;
-    run.scene.server.served.add_id_token_key().await;
-    let old = run.measure_all(&cases).await;
-    run.restore(&empty).await;
-    run.live(&[idle, opening, recent].concat()).await;
-    run.scene.server.served.add_id_token_key().await;
-    let new = run.measure_all(&cases).await;
+mod long {
+    use super::*;
 
-    let mut wrong = run.compare_rooms(&crowd, &cases, &new).await;
+    #[test]
+    fn more_rooms_add_no_rows_to_a_page_operation_or_timer() {
+        check(async |run, cases| {
+            let small = run.measure_new_hotel(cases).await;
+            run.compare_rooms(&run.script.expanded(&["crowd".to_owned()]), cases, &small).await
+        });
+    }
+}
+
+/// Runs a comparison on an empty server, and expects no findings.
+fn check(compare: impl AsyncFnOnce(&mut Run<'_>, &BTreeSet<Case>) -> Vec<String>) {
+    let counter = RowCounter::default();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let compared = Box::pin(async {
+        let (script, mut scene) = (Script::read(), Scene::start(Server::start).await);
+        scene.steps.extend(script.steps.clone());
+        let mut run = Run { script, scene, counter: &counter };
+        let cases = run.cases();
+        let wrong = compare(&mut run, &cases).await;
+        assert!(wrong.is_empty(), "{} findings in {} cases:\n{}", wrong.len(), cases.len(), wrong.join("\n"));
+    });
+    // The clock and the counter belong to this thread, so that other tests of the process are not affected.
+    ProcessClock::simulated(0)
+        .enter(|| metrics::with_local_recorder(&counter, || runtime.block_on(compared)));
+}
+
+async fn compare_ages(run: &mut Run<'_>, cases: &BTreeSet<Case>) -> Vec<String> {
+    let empty = run.save();
+    let old = run
+        .measure_hotel(&run.script.expanded(&["opening", "past", "recent"].map(str::to_owned)), cases)
+        .await;
+    run.restore(&empty).await;
+    let new = run.measure_new_hotel(cases).await;
+
+    let mut wrong = Vec::new();
     for ((_, name), results) in cases.iter().zip(new.into_iter().zip(old)) {
         match results {
             (Err(why), _) | (_, Err(why)) => wrong.push(format!("{name} fails: {why}")),
@@ -80,7 +96,7 @@ async fn compare(counter: &RowCounter) {
             }
         }
     }
-    assert!(wrong.is_empty(), "{} findings in {} cases:\n{}", wrong.len(), cases.len(), wrong.join("\n"));
+    wrong
 }
 
 /// The steps before a request, and its name.
@@ -119,6 +135,24 @@ impl Run<'_> {
             None => self.scene.step(name).after,
         };
         names.into_iter().map(|name| (self.script.expanded(&before(&name)), name)).collect()
+    }
+
+    async fn measure_hotel(
+        &mut self,
+        history: &[String],
+        cases: &BTreeSet<Case>,
+    ) -> Vec<Result<Rows, String>> {
+        self.live(history).await;
+        self.scene.server.served.add_id_token_key().await;
+        self.measure_all(cases).await
+    }
+
+    /// The server is as old as that of the hotel with a past, so that its keys rotate on the same days.
+    async fn measure_new_hotel(&mut self, cases: &BTreeSet<Case>) -> Vec<Result<Rows, String>> {
+        let [opening, mut idle, recent] =
+            ["opening", "past", "recent"].map(|name| self.script.expanded(&[name.to_owned()]));
+        idle.retain(|step| step.starts_with("days "));
+        self.measure_hotel(&[idle, opening, recent].concat(), cases).await
     }
 
     /// Adds the `crowd` to the hotel in which the cases have read `small`, and returns the findings.

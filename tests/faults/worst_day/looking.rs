@@ -38,67 +38,6 @@ fn assert_unchanged(folder: &Path, before: &BTreeMap<PathBuf, Option<u128>>) {
 }
 
 #[tokio::test]
-async fn looking_at_a_killed_and_damaged_store_changes_nothing() {
-    let mut server = TestServer::plan().variable("AUBERGE_BACKUPS__ENABLED", "true").open().await;
-    server.stop();
-    server.start().await;
-    server.kill();
-    let data = server.data.display().to_string();
-    let before = contents(&server.data);
-    server.auberge(&["check", "--data", &data]).done();
-    assert_unchanged(&server.data, &before);
-
-    spoil_group(&server.data, "auth/0");
-    let before = contents(&server.data);
-    let doctor = server.auberge(&["doctor", "--data", &data]).out;
-    assert!(doctor.contains("auth/0 is damaged") && !doctor.contains("/copy"), "{doctor}");
-    // Whether or not the first backup was complete.
-    server.auberge(&["backup", "verify", "--data", &data]);
-    assert_unchanged(&server.data, &before);
-
-    let Some(_read_only) = ReadOnly::of(&server.data.join("groups")) else { return };
-    let checked = server.auberge(&["check", "--data", &data]);
-    assert_eq!(checked.code, Some(1), "{}{}", checked.out, checked.err);
-    assert!(checked.out.contains("auth-0: ") && !checked.out.contains("users-0: "), "{}", checked.out);
-}
-
-#[tokio::test]
-async fn root_leaves_a_store_to_its_owner() {
-    let is_root = rustix::process::geteuid().is_root().then_some(());
-    let Some(()) = prerequisites::require("another user's files", "run as root", is_root) else { return };
-    let mut server = TestServer::open().await;
-    let private = server.path().join("of-root");
-    fs::create_dir(&private).unwrap();
-    fs::set_permissions(&private, fs::Permissions::from_mode(0o700)).unwrap();
-    let archive = private.join("inn.backup").display().to_string();
-    let key = private.join("cluster.key").display().to_string();
-    server.operate(&["backup", "create", &archive]).done();
-    fs::copy(server.data.join("cluster.key"), &key).unwrap();
-    server.stop();
-    let restored = server.path().join("restored");
-    fs::create_dir(&restored).unwrap();
-    for path in everything_in(&server.data).iter().chain([&restored]) {
-        chown(path, Some(INNKEEPER), Some(INNKEEPER)).unwrap();
-    }
-    let assert_owned = |folder: &Path| {
-        let mut foreign = everything_in(folder);
-        foreign.retain(|path| path.metadata().unwrap().uid() != INNKEEPER);
-        assert!(foreign.is_empty(), "root owns {foreign:?}");
-    };
-
-    let data = server.data.display().to_string();
-    server.auberge(&["doctor", "--data", &data]);
-    server.auberge(&["cluster", "confirm-clock", "--data", &data]).done();
-    assert_owned(&server.data);
-    server.auberge(&["restore", &archive, "--key", &key, "--data", restored.to_str().unwrap()]).done();
-    assert!(restored.join("node.json").exists());
-    assert_owned(&restored);
-    server.start().await;
-    server.kill();
-    assert_owned(&server.data);
-}
-
-#[tokio::test]
 async fn commands_find_the_server_in_the_same_way() {
     let server = TestServer::open().await;
     let elsewhere = tempfile::tempdir().unwrap();
@@ -129,13 +68,67 @@ async fn commands_find_the_server_in_the_same_way() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_stopped_cluster_is_checked() {
-    let mut server = TestServer::plan().argument("--nodes=3").hotels(Vec::new()).open().await;
-    server.stop();
-    let data = server.data.display().to_string();
-    let checked = server.auberge(&["check", "--data", &data]).done();
-    assert!(checked.contains("no invariant violated"), "{checked}");
-    let doctor = server.auberge(&["doctor", "--data", &data]);
-    assert!(doctor.out.contains("none is stopped or damaged"), "{}{}", doctor.out, doctor.err);
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn looking_at_a_killed_and_damaged_store_changes_nothing() {
+        let mut server = TestServer::plan().variable("AUBERGE_BACKUPS__ENABLED", "true").open().await;
+        server.stop();
+        server.start().await;
+        server.kill();
+        let data = server.data.display().to_string();
+        let before = contents(&server.data);
+        server.auberge(&["check", "--data", &data]).done();
+        assert_unchanged(&server.data, &before);
+
+        spoil_group(&server.data, "auth/0");
+        let before = contents(&server.data);
+        let doctor = server.auberge(&["doctor", "--data", &data]).out;
+        assert!(doctor.contains("auth/0 is damaged") && !doctor.contains("/copy"), "{doctor}");
+        // Whether or not the first backup was complete.
+        server.auberge(&["backup", "verify", "--data", &data]);
+        assert_unchanged(&server.data, &before);
+
+        let _read_only = ReadOnly::of(&server.data.join("groups"));
+        let checked = server.auberge(&["check", "--data", &data]);
+        assert_eq!(checked.code, Some(1), "{}{}", checked.out, checked.err);
+        assert!(checked.out.contains("auth-0: ") && !checked.out.contains("users-0: "), "{}", checked.out);
+    }
+
+    #[tokio::test]
+    async fn root_leaves_a_store_to_its_owner() {
+        let is_root = rustix::process::geteuid().is_root().then_some(());
+        prerequisites::require("another user's files", "run as root", is_root);
+        let mut server = TestServer::open().await;
+        let private = server.path().join("of-root");
+        fs::create_dir(&private).unwrap();
+        fs::set_permissions(&private, fs::Permissions::from_mode(0o700)).unwrap();
+        let archive = private.join("inn.backup").display().to_string();
+        let key = private.join("cluster.key").display().to_string();
+        server.operate(&["backup", "create", &archive]).done();
+        fs::copy(server.data.join("cluster.key"), &key).unwrap();
+        server.stop();
+        let restored = server.path().join("restored");
+        fs::create_dir(&restored).unwrap();
+        for path in everything_in(&server.data).iter().chain([&restored]) {
+            chown(path, Some(INNKEEPER), Some(INNKEEPER)).unwrap();
+        }
+        let assert_owned = |folder: &Path| {
+            let mut foreign = everything_in(folder);
+            foreign.retain(|path| path.metadata().unwrap().uid() != INNKEEPER);
+            assert!(foreign.is_empty(), "root owns {foreign:?}");
+        };
+
+        let data = server.data.display().to_string();
+        server.auberge(&["doctor", "--data", &data]);
+        server.auberge(&["cluster", "confirm-clock", "--data", &data]).done();
+        assert_owned(&server.data);
+        server.auberge(&["restore", &archive, "--key", &key, "--data", restored.to_str().unwrap()]).done();
+        assert!(restored.join("node.json").exists());
+        assert_owned(&restored);
+        server.start().await;
+        server.kill();
+        assert_owned(&server.data);
+    }
 }

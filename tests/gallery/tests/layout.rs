@@ -5,28 +5,8 @@ use std::process::Command;
 use gallery::{Gallery, PASSWORD, STAFF_EMAIL};
 use language::Language;
 
-/// German has the longest words.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_german_text_is_clipped_overlapped_or_broken() {
-    check(Language::German).await;
-}
-
-/// French has the longest texts.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_romance_text_is_clipped_overlapped_or_broken() {
-    check(Language::French).await;
-    if std::env::var_os("ALL_VIEWS").is_some() {
-        for language in [Language::Spanish, Language::Italian, Language::EuropeanPortuguese] {
-            check(language).await;
-        }
-    }
-}
-
 async fn check(language: Language) {
-    let (Some((node, tools)), Some(chromium)) = (prerequisites::node(), prerequisites::program("chromium"))
-    else {
-        return;
-    };
+    let ((node, tools), chromium) = (prerequisites::node(), prerequisites::program("chromium"));
     let gallery = Gallery::start("http://127.0.0.1").await;
     let paths: Vec<_> = gallery.urls().await.into_iter().map(|(_, path)| path).collect();
     let server = services::mount_pages(edge::Server::new(edge::Settings::default()), gallery.site());
@@ -45,4 +25,27 @@ async fn check(language: Language) {
         .env("TOOLS", tools)
         .status();
     assert!(status.unwrap().success());
+}
+
+mod with_tools {
+    use super::*;
+
+    /// German has the longest words.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn no_german_text_is_clipped_overlapped_or_broken() {
+        check(Language::German).await;
+    }
+
+    mod long {
+        use super::*;
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn no_romance_text_is_clipped_overlapped_or_broken() {
+            for language in
+                [Language::French, Language::Spanish, Language::Italian, Language::EuropeanPortuguese]
+            {
+                check(language).await;
+            }
+        }
+    }
 }

@@ -28,46 +28,6 @@ fn check(text: &str, present: &[&str], absent: &[&str]) {
 }
 
 #[tokio::test]
-async fn a_family_reads_each_room_the_deposit_and_the_cancelled_room() {
-    let gallery = Gallery::start("https://inn.example").await;
-    gallery.mailing_hotel().await.family("en").await;
-
-    // Three nights at 108.00 and at 90.00 with 4.5 % city tax, and breakfast for 90.00.
-    let confirmed = mail(&gallery, GUEST, "is confirmed");
-    let rooms = [
-        "Room 1: Double, Deposit",
-        "ages: 1 ·",
-        "€338.58",
-        "Room 2: Twin, Deposit",
-        "Byron Lovelace",
-        "€282.15",
-    ];
-    let money = ["Total: €710.73", "Deposit paid: €213.22", "Card charge: €497.51 on", "•••• 4242"];
-    let fees = ["After that, the cancellation fee is €206.91.", "it is €620.73."];
-    check(&confirmed.text, &[&rooms[..], &money, &fees].concat(), &["To pay"]);
-    check(&confirmed.html, &["#8a2432", "320.jpg", "Byron Lovelace", "€497.51"], &[]);
-    if let Some(pdf) = test_support::pdf_text(&confirmed.pdf().unwrap().bytes) {
-        check(&pdf, &["Room 2", "Byron", "€282.15", "Deposit paid", "€497.51"], &["To pay at the hotel"]);
-    }
-    let calendar = confirmed.attachments.iter().find(|file| file.content_type.starts_with("text/calendar"));
-    check(
-        &String::from_utf8_lossy(&calendar.unwrap().bytes).replace("\r\n ", ""),
-        &["Room 2: Twin (Deposit)"],
-        &[],
-    );
-    check(
-        &mail(&gallery, HOTEL, "New booking").text,
-        &["Room 2:", "Breakfast", "€497.51"],
-        &["paid in full", "To pay"],
-    );
-
-    let changed = mail(&gallery, GUEST, "One room of your booking");
-    let present = ["Room 2: Twin", "There is no cancellation fee.", "Total: €428.58", "Card charge: €215.36"];
-    check(&changed.text, &present, &["refund", "Please pay"]);
-    check(&mail(&gallery, HOTEL, "One room cancelled").text, &["Room 2:", "Fee: €0.00"], &["Refund"]);
-}
-
-#[tokio::test]
 async fn a_fee_that_the_card_does_not_pay_is_requested_with_a_link() {
     let gallery = Gallery::start("https://inn.example").await;
     let cancelled = gallery.mailing_hotel().await.late_cancellation("en", "pm_card_chargeCustomerFail").await;
@@ -184,4 +144,49 @@ async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_it
     // It is too late for the mail before arrival.
     hotel.unpaid_in(1, "fr").await;
     check(&mail(&site, "ada@fr.example", "confirmé").text, &["Park in the yard.", "The bar"], &[]);
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_family_reads_each_room_the_deposit_and_the_cancelled_room() {
+        let gallery = Gallery::start("https://inn.example").await;
+        gallery.mailing_hotel().await.family("en").await;
+
+        // Three nights at 108.00 and at 90.00 with 4.5 % city tax, and breakfast for 90.00.
+        let confirmed = mail(&gallery, GUEST, "is confirmed");
+        let rooms = [
+            "Room 1: Double, Deposit",
+            "ages: 1 ·",
+            "€338.58",
+            "Room 2: Twin, Deposit",
+            "Byron Lovelace",
+            "€282.15",
+        ];
+        let money = ["Total: €710.73", "Deposit paid: €213.22", "Card charge: €497.51 on", "•••• 4242"];
+        let fees = ["After that, the cancellation fee is €206.91.", "it is €620.73."];
+        check(&confirmed.text, &[&rooms[..], &money, &fees].concat(), &["To pay"]);
+        check(&confirmed.html, &["#8a2432", "320.jpg", "Byron Lovelace", "€497.51"], &[]);
+        let pdf = test_support::pdf_text(&confirmed.pdf().unwrap().bytes);
+        check(&pdf, &["Room 2", "Byron", "€282.15", "Deposit paid", "€497.51"], &["To pay at the hotel"]);
+        let calendar =
+            confirmed.attachments.iter().find(|file| file.content_type.starts_with("text/calendar"));
+        check(
+            &String::from_utf8_lossy(&calendar.unwrap().bytes).replace("\r\n ", ""),
+            &["Room 2: Twin (Deposit)"],
+            &[],
+        );
+        check(
+            &mail(&gallery, HOTEL, "New booking").text,
+            &["Room 2:", "Breakfast", "€497.51"],
+            &["paid in full", "To pay"],
+        );
+
+        let changed = mail(&gallery, GUEST, "One room of your booking");
+        let present =
+            ["Room 2: Twin", "There is no cancellation fee.", "Total: €428.58", "Card charge: €215.36"];
+        check(&changed.text, &present, &["refund", "Please pay"]);
+        check(&mail(&gallery, HOTEL, "One room cancelled").text, &["Room 2:", "Fee: €0.00"], &["Refund"]);
+    }
 }

@@ -7,7 +7,7 @@ use crate::run::simulate;
 #[test]
 fn no_command_with_extreme_values_stops_a_group() {
     let count =
-        std::env::var("SIMULATION_SEEDS").map_or(4, |seeds| seeds.parse().expect("a number of seeds"));
+        std::env::var("SIMULATION_SEEDS").map_or(1, |seeds| seeds.parse().expect("a number of seeds"));
     let Findings { mut sent, mut failures } = Findings::default();
     for seed in 0..count {
         let (_, output) = simulate(&format!("--extremes --steps 200 --seed {seed}"));

@@ -1,5 +1,6 @@
-//! Runs ten seeds. `tests/run all-seeds` runs thousands, and `tests/run planted-defects` shows that they find defects in the product.
+//! Runs a seed of each kind. `tests/run all-seeds` runs thousands, and `tests/run planted-defects` shows that they find defects in the product.
 
+use std::ops::Range;
 use std::process::Command;
 
 use simulation::{StoreTally, Tally};
@@ -11,10 +12,10 @@ pub fn simulate(arguments: &str) -> (bool, String) {
 }
 
 /// Runs some seeds, and checks that they do enough for their number.
-fn every_invariant_holds(seeds: usize) {
-    let (_, output) = simulate(&format!("--seeds {seeds} --steps 200"));
+fn every_invariant_holds(seeds: Range<usize>) {
+    let (_, output) = simulate(&format!("--first {} --seeds {} --steps 200", seeds.start, seeds.end));
     let sum: Tally = serde_json::from_str(&output).unwrap_or_else(|_| panic!("{output}"));
-    let is_more = |count: usize, in_thirty: usize| count * 30 > in_thirty * seeds;
+    let is_more = |count: usize, in_thirty: usize| count * 30 > in_thirty * seeds.len();
     assert!(
         is_more(sum.held, 100)
             && is_more(sum.charged, 20)
@@ -30,14 +31,15 @@ fn every_invariant_holds(seeds: usize) {
     );
 }
 
+/// Seed 3 has the real store, 4 is an ordinary one like those before it, and each of the others ends in a disaster of its own.
 #[test]
-fn every_invariant_holds_in_ten_seeds() {
-    every_invariant_holds(10);
+fn every_invariant_holds_in_a_seed_of_each_kind() {
+    every_invariant_holds(3..10);
 }
 
 #[test]
 fn every_invariant_holds_in_thirty_seeds() {
-    every_invariant_holds(30);
+    every_invariant_holds(0..30);
 }
 
 #[test]

@@ -16,12 +16,12 @@ pub struct AcmeServer {
 }
 
 impl AcmeServer {
-    /// Its certificates are valid for so many seconds. `None` if it is not installed.
+    /// Its certificates are valid for so many seconds.
     ///
     /// # Panics
     /// When it does not start.
-    pub async fn open(valid_secs: u32) -> Option<Self> {
-        let mut command = Command::new(prerequisites::program("pebble")?);
+    pub async fn open(valid_secs: u32) -> Self {
+        let mut command = Command::new(prerequisites::program("pebble"));
         let (directory, port, challenge_port) = (tempfile::tempdir().unwrap(), free_port(), free_port() + 1);
         let own = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
         let settings = json!({"pebble": {
@@ -50,7 +50,7 @@ impl AcmeServer {
             .await
             .text();
         std::fs::write(directory.path().join("root.pem"), root).unwrap();
-        Some(Self { process, directory, port, challenge_port })
+        Self { process, directory, port, challenge_port }
     }
 
     /// The file with the root of the certificates that it issues.

@@ -14,11 +14,11 @@ pub struct SmallDisk {
 }
 
 impl SmallDisk {
-    /// Mounts the file system. Returns `None` when this user must not mount.
+    /// Mounts the file system.
     ///
     /// # Panics
-    /// When the mount point cannot be created.
-    pub fn mount(mebibytes: u32) -> Option<Self> {
+    /// When this user must not mount.
+    pub fn mount(mebibytes: u32) -> Self {
         let directory = tempfile::tempdir().expect("cannot create a temporary directory");
         let place = directory.path().join("disk");
         std::fs::create_dir(&place).expect("cannot create the mount point");
@@ -28,8 +28,8 @@ impl SmallDisk {
             "permission to mount",
             "run as root",
             mounted.ok().filter(|mounted| mounted.status.success()),
-        )?;
-        Some(Self { _directory: directory, place })
+        );
+        Self { _directory: directory, place }
     }
 
     /// Fills the free space, and returns the file that fills it.
@@ -48,8 +48,8 @@ impl SmallDisk {
 pub struct ReadOnly(PathBuf);
 
 impl ReadOnly {
-    /// Makes the files of a directory immutable. Returns `None` when this user or the file system cannot.
-    pub fn of(directory: &std::path::Path) -> Option<Self> {
+    /// Makes the files of a directory immutable.
+    pub fn of(directory: &std::path::Path) -> Self {
         let files = Self(directory.to_owned());
         let done = files.change("+i");
         require(

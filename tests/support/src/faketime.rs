@@ -18,12 +18,12 @@ pub struct WallClock {
 }
 
 impl WallClock {
-    /// A right clock. `None` when libfaketime is not installed.
+    /// A right clock.
     ///
     /// # Panics
     /// When a temporary file cannot be written.
-    pub fn new() -> Option<Self> {
-        let library = prerequisites::faketime("libfaketimeMT.so.1")?;
+    pub fn right() -> Self {
+        let library = prerequisites::faketime("libfaketimeMT.so.1");
         let directory = tempfile::tempdir().expect("a temporary directory");
         let clock = Self { library, directory };
         clock.shift("+0");
@@ -32,7 +32,7 @@ impl WallClock {
         std::fs::write(&program, TIMEDATECTL)
             .and_then(|()| std::fs::set_permissions(&program, std::fs::Permissions::from_mode(0o755)))
             .expect("cannot write the stand-in for timedatectl");
-        Some(clock)
+        clock
     }
 
     /// Makes the system report a synchronised clock that is so many days ahead, or none.

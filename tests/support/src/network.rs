@@ -1,14 +1,16 @@
 //! Virtual hosts on this machine: Linux network namespaces. A bridge connects the hosts, and tests can isolate single hosts from
 //! it. A separate link connects each host with the test, and it stays up while the host is isolated.
 
-use std::fs::File;
 use std::net::Ipv4Addr;
+use std::os::unix::net::UnixListener;
 use std::process::Command;
 use std::sync::Mutex;
 
 mod lossy_wire;
 
 use lossy_wire::LossyWire;
+
+use crate::process::try_lock;
 
 /// Virtual hosts and the bridge between them. They are removed when dropped.
 #[derive(Debug)]
@@ -19,8 +21,8 @@ pub struct Network {
 }
 
 impl Network {
-    /// Creates the hosts. Returns `None` when this user must not create network namespaces.
-    pub fn of(hosts: u8) -> Option<Self> {
+    /// Creates the hosts.
+    pub fn of(hosts: u8) -> Self {
         let number = free_number();
         let network = Self { number, hosts };
         // Remove what a killed test has left behind.
@@ -116,7 +118,7 @@ impl Network {
     }
 
     /// Delays the packets between any two hosts and drops some of them, until the result is dropped.
-    pub fn add_delay_and_loss(&self, delay_ms: u32, loss_percent: u32) -> Option<Vec<LossyWire>> {
+    pub fn add_delay_and_loss(&self, delay_ms: u32, loss_percent: u32) -> Vec<LossyWire> {
         // A packet passes the wires of both hosts.
         let (delay_ms, loss_percent) = (f64::from(delay_ms) / 2.0, f64::from(loss_percent) / 2.0);
         let insert = |host| LossyWire::insert(&self.port(host), &self.bridge(), delay_ms, loss_percent);
@@ -167,14 +169,11 @@ impl Drop for Network {
     }
 }
 
-/// Reserves a number that no other running test uses. File locks hold the reservation until this process exits.
+/// Reserves a number that no other running test uses. The reservation lasts until this process exits.
 fn free_number() -> u8 {
-    static MINE: Mutex<Vec<File>> = Mutex::new(Vec::new());
-    let places = std::env::temp_dir().join("auberge-test-ports");
-    std::fs::create_dir_all(&places).expect("cannot create the directory for lock files");
+    static MINE: Mutex<Vec<UnixListener>> = Mutex::new(Vec::new());
     for number in 1..=250 {
-        let Ok(lock) = File::create(places.join(format!("network-{number}"))) else { continue };
-        if lock.try_lock().is_ok() {
+        if let Some(lock) = try_lock(&format!("network-{number}")) {
             MINE.lock().expect("the mutex is not poisoned").push(lock);
             return number;
         }

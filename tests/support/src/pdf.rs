@@ -4,17 +4,17 @@ use std::process::Command;
 
 use prerequisites::program;
 
-/// Checks a PDF with `qpdf` and extracts its text with `pdftotext`. Returns `None` when these programs are not installed.
+/// Checks a PDF with `qpdf` and extracts its text with `pdftotext`.
 ///
 /// # Panics
 /// When the file is not a valid PDF.
-pub fn pdf_text(bytes: &[u8]) -> Option<String> {
+pub fn pdf_text(bytes: &[u8]) -> String {
     assert!(
         bytes.starts_with(b"%PDF-"),
         "not a PDF: {}",
         String::from_utf8_lossy(&bytes[..bytes.len().min(200)])
     );
-    let (qpdf, pdftotext) = (program("qpdf")?, program("pdftotext")?);
+    let (qpdf, pdftotext) = (program("qpdf"), program("pdftotext"));
     let directory = tempfile::tempdir().expect("cannot create a temporary directory");
     let file = directory.path().join("document.pdf");
     std::fs::write(&file, bytes).expect("cannot write the PDF");
@@ -23,5 +23,5 @@ pub fn pdf_text(bytes: &[u8]) -> Option<String> {
     let read =
         Command::new(pdftotext).arg("-layout").arg(&file).arg("-").output().expect("cannot run pdftotext");
     assert!(read.status.success(), "pdftotext: {}", String::from_utf8_lossy(&read.stderr));
-    Some(String::from_utf8_lossy(&read.stdout).into_owned())
+    String::from_utf8_lossy(&read.stdout).into_owned()
 }

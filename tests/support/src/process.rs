@@ -3,6 +3,8 @@
 use std::fs::File;
 use std::net::TcpListener;
 use std::ops::Range;
+use std::os::linux::net::SocketAddrExt;
+use std::os::unix::net::{SocketAddr, UnixListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::Mutex;
@@ -18,22 +20,27 @@ const BLOCK: u16 = 4;
 /// # Panics
 /// When all ports are in use.
 pub fn free_port() -> u16 {
-    static MINE: Mutex<Vec<File>> = Mutex::new(Vec::new());
-    let places = std::env::temp_dir().join("auberge-test-ports");
-    std::fs::create_dir_all(&places).expect("cannot create the directory for lock files");
+    static MINE: Mutex<Vec<UnixListener>> = Mutex::new(Vec::new());
     let blocks = PORTS.step_by(BLOCK.into());
     // Each test runs in its own process: different process ids start at different ports.
     let start = (std::process::id() as usize).wrapping_mul(37) % blocks.len();
     for port in blocks.clone().cycle().skip(start).take(blocks.len()) {
-        let Ok(lock) = File::create(places.join(port.to_string())) else { continue };
+        let Some(lock) = try_lock(&format!("port-{port}")) else { continue };
         let is_free = |port| TcpListener::bind(("127.0.0.1", port)).is_ok();
-        if lock.try_lock().is_ok() && (port..port + BLOCK).all(is_free) {
+        if (port..port + BLOCK).all(is_free) {
             // The lock is held until this process exits.
             MINE.lock().expect("the mutex is not poisoned").push(lock);
             return port;
         }
     }
     panic!("no free port in {PORTS:?}");
+}
+
+/// Locks a name for all tests on this machine, until the result is dropped. Unlike a lock file, an abstract socket leaves nothing
+/// behind that would lock out the next user.
+pub(crate) fn try_lock(name: &str) -> Option<UnixListener> {
+    let address = SocketAddr::from_abstract_name(format!("auberge-test-{name}")).expect("a short name");
+    UnixListener::bind_addr(&address).ok()
 }
 
 /// The result of a command that has exited.

@@ -22,13 +22,11 @@ impl S3Server {
     pub const KEY_ID: &str = "GK0123456789abcdef01234567";
     pub const SECRET: &str = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-    /// `None` if it is not installed.
-    ///
     /// # Panics
     /// When it does not start.
-    pub async fn open() -> Option<Self> {
+    pub async fn open() -> Self {
         let (program, directory, port) =
-            (prerequisites::program("garage")?, tempfile::tempdir().unwrap(), free_port());
+            (prerequisites::program("garage"), tempfile::tempdir().unwrap(), free_port());
         let settings = format!(
             "metadata_dir = 'meta'\ndata_dir = 'data'\ndb_engine = 'sqlite'\nreplication_factor = 1\nrpc_bind_addr = '127.0.0.1:{0}'\n\
              rpc_public_addr = '127.0.0.1:{0}'\nrpc_secret = '{1}'\n[s3_api]\ns3_region = 'us-east-1'\napi_bind_addr = '127.0.0.1:{port}'\n",
@@ -44,7 +42,7 @@ impl S3Server {
         server.operate("bucket create backups");
         server.operate(&format!("key import --yes {} {}", Self::KEY_ID, Self::SECRET));
         server.operate(&format!("bucket allow --read --write backups --key {}", Self::KEY_ID));
-        Some(server)
+        server
     }
 
     fn command(&self, arguments: &str) -> Command {

@@ -15,8 +15,8 @@ pub struct SmtpServer {
 
 #[allow(clippy::missing_panics_doc, reason = "they panic when the test cannot go on")]
 impl SmtpServer {
-    pub async fn open(secured: bool) -> Option<Self> {
-        prerequisites::python_program("python")?;
+    pub async fn open(secured: bool) -> Self {
+        prerequisites::python_program("python");
         let mut post = Self {
             directory: tempfile::tempdir().expect("a temporary file"),
             port: free_port(),
@@ -24,11 +24,11 @@ impl SmtpServer {
             process: None,
         };
         post.start().await;
-        Some(post)
+        post
     }
 
     pub async fn start(&mut self) {
-        let python = prerequisites::python_program("python").expect("Python is not installed");
+        let python = prerequisites::python_program("python");
         let mut command = Command::new(python);
         command
             .arg(workspace().join("tests/third_party/smtp.py"))
@@ -59,8 +59,7 @@ impl SmtpServer {
 
     /// Has `dkimpy` verify the signature of every mail against a DNS record, and of a changed copy of each, which must fail.
     pub fn assert_signed(&self, (name, value): (&str, &str)) {
-        let mut command =
-            Command::new(prerequisites::python_program("python").expect("Python is not installed"));
+        let mut command = Command::new(prerequisites::python_program("python"));
         crate::Ran::of(
             command
                 .arg(workspace().join("tests/third_party/verify_dkim.py"))

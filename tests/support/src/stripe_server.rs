@@ -19,18 +19,18 @@ impl StripeServer {
     pub const PUBLISHABLE_KEY: &str = "pk_test_12345";
     pub const WEBHOOK_SECRET: &str = "whsec_for_this_test";
 
-    /// Starts the server, or returns `None` if it is not installed.
+    /// Starts the server.
     ///
     /// # Panics
     /// When it does not start.
-    pub async fn open() -> Option<Self> {
-        let program = prerequisites::python_program("python")?;
+    pub async fn open() -> Self {
+        let program = prerequisites::python_program("python");
         let directory = tempfile::tempdir().expect("a directory");
         let port = free_port();
         let process = run(&program, directory.path(), port);
         let mut server = Self { program, directory, process, port };
         server.process.listens(port).await;
-        Some(server)
+        server
     }
 
     /// Kills the server.

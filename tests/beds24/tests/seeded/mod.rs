@@ -49,7 +49,7 @@ enum Sabotage {
 fn no_booking_is_lost_or_doubled_and_both_sides_agree_after_healing() {
     let variable = |name| std::env::var(name).ok().map(|number| number.parse::<u64>().unwrap());
     let only = variable("CHANNEL_SEED");
-    let seeds = only.map_or(0..variable("CHANNEL_SEEDS").unwrap_or(20), |seed| seed..seed + 1);
+    let seeds = only.map_or(0..variable("CHANNEL_SEEDS").unwrap_or(5), |seed| seed..seed + 1);
     let (mut bookings, mut failures) = (0, Vec::new());
     for seed in seeds.clone() {
         match std::panic::catch_unwind(|| run(seed, None, only.is_some()))

@@ -26,57 +26,6 @@ const OWNER: &str = "rico@inn.example";
 /// Set in the process that has the pseudo-language.
 const IN_OWN_PROCESS: &str = "PSEUDO_LANGUAGE";
 
-#[tokio::test]
-async fn every_page_mail_and_file_is_translated() {
-    // The other tests of this process need real German.
-    if std::env::var_os(IN_OWN_PROCESS).is_none() {
-        let mut command = Command::new(std::env::current_exe().unwrap());
-        command.args(["--exact", "languages::every_page_mail_and_file_is_translated"]);
-        let output = command.env(IN_OWN_PROCESS, "1").output().unwrap();
-        let [report, errors] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
-        assert!(report.contains("ok. 1 passed"), "{report}{errors}");
-        return;
-    }
-    language::use_pseudo_language(Language::German);
-    let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
-    let site = Site::with_channel_manager(beds24.api_url()).await;
-    let installation = Arc::new(Unconfigured::new(site.token_reader()));
-    let site = site.with(installation, "de");
-    let earlier: Vec<_> = read_mails(site.mails()).into_iter().map(|mail| mail.id).collect();
-    let (mut of_staff, mut of_guests): (Vec<_>, Vec<_>) = samples(&site).await.into_iter().partition(|url| {
-        ["/desk", "/setup", "/operate", "/account"].iter().any(|start| url.starts_with(start))
-    });
-
-    let mut crawler = Crawler::new();
-    let [mut guest, mut owner] = [(); 2].map(|()| Browser { language: "de", ..site.browser() });
-    let invitation = owner.get(&invite(&site, OWNER).await.1).await;
-    crawler.reader.html("/desk/join", &invitation.body);
-    accept(&mut owner, &invitation, PASSWORD).await;
-    let roles = Roles { administrator: true, ..Roles::default() };
-    site.as_administrator(SetRoles { email: OWNER.into(), roles, kept_hotels: Vec::new(), expect: None })
-        .await;
-    site.as_ui(RequestPasswordReset { email: OWNER.into() }).await;
-    of_guests.extend(steps::start_payments(&site, &mut crawler, &mut guest).await);
-    crawler.crawl(&mut guest, &of_guests).await;
-    owner.cookie = None;
-    sign_in(&mut owner, OWNER, "/desk").await;
-    of_staff.extend(steps::connect_portals(&site, &beds24, &mut owner).await);
-    crawler.crawl(&mut owner, &of_staff).await;
-
-    let mut mails = read_mails(site.mails());
-    // The sample accounts are in English.
-    mails.retain(|mail| !earlier.contains(&mail.id) && !mail.to.contains(gallery::STAFF_EMAIL));
-    assert!(mails.len() > 30, "only {} mails were sent", mails.len());
-    for mail in &mails {
-        crawler.reader.text(&mail.id, &format!("{}\n{}", mail.subject, mail.text));
-        crawler.reader.html(&mail.id, &mail.html);
-        let document = mail.pdf().and_then(|file| test_support::pdf_text(&file.bytes));
-        crawler.reader.text(&format!("the PDF of {}", mail.id), &document.unwrap_or_default());
-    }
-    let (found, missed) = (&crawler.reader.found, crawler.missed());
-    assert!(found.is_empty() && missed.is_empty(), "not translated: {found:#?}\nnot visited: {missed:#?}");
-}
-
 /// Also covers the mails and the branches that no sample causes.
 #[test]
 fn the_templates_of_mails_contain_no_text_of_their_own() {
@@ -151,4 +100,64 @@ fn sources(folder: &str) -> Vec<(String, String)> {
         }
     }
     found
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn every_page_mail_and_file_is_translated() {
+        // The other tests of this process need real German.
+        if std::env::var_os(IN_OWN_PROCESS).is_none() {
+            let mut command = Command::new(std::env::current_exe().unwrap());
+            command.args(["--exact", "languages::with_tools::every_page_mail_and_file_is_translated"]);
+            let output = command.env(IN_OWN_PROCESS, "1").output().unwrap();
+            let [report, errors] =
+                [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+            assert!(report.contains("ok. 1 passed"), "{report}{errors}");
+            return;
+        }
+        language::use_pseudo_language(Language::German);
+        let beds24 = beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap();
+        let site = Site::with_channel_manager(beds24.api_url()).await;
+        let installation = Arc::new(Unconfigured::new(site.token_reader()));
+        let site = site.with(installation, "de");
+        let earlier: Vec<_> = read_mails(site.mails()).into_iter().map(|mail| mail.id).collect();
+        let (mut of_staff, mut of_guests): (Vec<_>, Vec<_>) =
+            samples(&site).await.into_iter().partition(|url| {
+                ["/desk", "/setup", "/operate", "/account"].iter().any(|start| url.starts_with(start))
+            });
+
+        let mut crawler = Crawler::new();
+        let [mut guest, mut owner] = [(); 2].map(|()| Browser { language: "de", ..site.browser() });
+        let invitation = owner.get(&invite(&site, OWNER).await.1).await;
+        crawler.reader.html("/desk/join", &invitation.body);
+        accept(&mut owner, &invitation, PASSWORD).await;
+        let roles = Roles { administrator: true, ..Roles::default() };
+        site.as_administrator(SetRoles { email: OWNER.into(), roles, kept_hotels: Vec::new(), expect: None })
+            .await;
+        site.as_ui(RequestPasswordReset { email: OWNER.into() }).await;
+        of_guests.extend(steps::start_payments(&site, &mut crawler, &mut guest).await);
+        crawler.crawl(&mut guest, &of_guests).await;
+        owner.cookie = None;
+        sign_in(&mut owner, OWNER, "/desk").await;
+        of_staff.extend(steps::connect_portals(&site, &beds24, &mut owner).await);
+        crawler.crawl(&mut owner, &of_staff).await;
+
+        let mut mails = read_mails(site.mails());
+        // The sample accounts are in English.
+        mails.retain(|mail| !earlier.contains(&mail.id) && !mail.to.contains(gallery::STAFF_EMAIL));
+        assert!(mails.len() > 30, "only {} mails were sent", mails.len());
+        for mail in &mails {
+            crawler.reader.text(&mail.id, &format!("{}\n{}", mail.subject, mail.text));
+            crawler.reader.html(&mail.id, &mail.html);
+            let document = mail.pdf().map(|file| test_support::pdf_text(&file.bytes));
+            crawler.reader.text(&format!("the PDF of {}", mail.id), &document.unwrap_or_default());
+        }
+        let (found, missed) = (&crawler.reader.found, crawler.missed());
+        assert!(
+            found.is_empty() && missed.is_empty(),
+            "not translated: {found:#?}\nnot visited: {missed:#?}"
+        );
+    }
 }

@@ -19,8 +19,8 @@ pub struct LossyWire {
 
 impl LossyWire {
     /// Inserts the wire. Delay and loss apply in each direction.
-    pub(super) fn insert(port: &str, bridge: &str, delay_ms: f64, loss_percent: f64) -> Option<Self> {
-        let (switch, filter) = (program("vde_switch")?, program("wirefilter")?);
+    pub(super) fn insert(port: &str, bridge: &str, delay_ms: f64, loss_percent: f64) -> Self {
+        let (switch, filter) = (program("vde_switch"), program("wirefilter"));
         let sockets = tempfile::tempdir().expect("cannot create a temporary directory");
         let mut wire =
             Self { port: port.to_owned(), bridge: bridge.to_owned(), processes: Vec::new(), sockets };
@@ -51,7 +51,7 @@ impl LossyWire {
             &loss_percent.to_string(),
         ]));
         ip(&["link", "set", port, "master", &side]);
-        Some(wire)
+        wire
     }
 
     /// Both programs run until their standard input ends, so they do not outlive a killed test.

@@ -63,10 +63,7 @@ fn nothing_acknowledged_is_lost_after_syncs_that_fail_or_hang() {
 /// Such as a file system in memory, which has no attribute for synchronous updates of a file.
 #[test]
 fn nothing_acknowledged_is_lost_where_the_file_system_lacks_synchronous_updates() {
-    let memory = Path::new("/dev/shm");
-    if prerequisites::require("/dev/shm", "mount a tmpfs there", memory.is_dir().then_some(())).is_some() {
-        cut_power_often(memory, 1 << 32 | SYNC_FAULTS);
-    }
+    cut_power_often(Path::new("/dev/shm"), 1 << 32 | SYNC_FAULTS);
 }
 
 /// Records processes whose files are in `place`, with seeds from `first` on, and cuts their power.
