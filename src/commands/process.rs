@@ -40,7 +40,7 @@ pub fn fail(error: &anyhow::Error) -> ExitCode {
 pub fn announce_debug_build() {
     if globals::IS_DEBUG_BUILD {
         println!(
-            "This is a debug build, for the demo and for tests. For a real hotel, build with `--release`."
+            "This is a debug build, for the demo and for tests. For a real hotel: cargo install --locked --path ."
         );
     }
 }
