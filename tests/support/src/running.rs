@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -458,8 +459,22 @@ impl Drop for TestServer {
             eprintln!("last log lines of the server:");
             last.into_iter().rev().for_each(|line| eprintln!("  {line}"));
         }
+        // A process that still writes would keep the directory from being removed. The nodes of `--nodes` end after their parent.
+        self.kill();
+        let nodes = std::fs::read_dir(&self.data).into_iter().flatten().flatten();
+        let pids = nodes.filter_map(|node| std::fs::read_to_string(node.path().join("pid")).ok());
+        let begun = Instant::now();
+        for pid in pids {
+            while Path::new(&format!("/proc/{}/exe", pid.trim())).exists() && begun.elapsed() < NODES_END_MAX
+            {
+                std::thread::sleep(Duration::from_millis(20));
+            }
+        }
     }
 }
+
+/// How long the end of a test waits for the nodes of a local cluster.
+const NODES_END_MAX: Duration = Duration::from_secs(30);
 
 /// A setting of the servers under test: their clients hold more rooms than a partner may by default.
 pub(crate) const HOLDS_OF_CLIENTS: (&str, &str) =
