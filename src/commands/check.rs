@@ -41,13 +41,18 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { json, target } = arguments;
     let installation = target.installation(None);
     let is_running = target.is_remote() || admin_client::running_node(&installation).is_some();
-    let found = if is_running {
+    let mut found = if is_running {
         check_server(&target).await?
     } else {
         installation.store()?;
         eprintln!("The server is stopped: checking {}", installation.data.display());
         tokio::task::block_in_place(|| check_stopped(&installation))?
     };
+    if !target.is_remote() {
+        found
+            .violations
+            .extend(installation.nodes().iter().filter_map(|node| server::key_copy::problem(node)));
+    }
     let reported = report(&found, json);
     if reported.is_err() {
         let remedies = match is_running {

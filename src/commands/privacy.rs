@@ -85,7 +85,15 @@ async fn erase(person: &Person, now: bool, json: bool, target: &Target) -> anyho
     } else {
         print!("{}", summary(&erased));
     }
-    let postponed = if now { vacuum(&mut server).await? } else { Vec::new() };
+    let VacuumProgress { postponed, set_aside, .. } =
+        if now { vacuum(&mut server).await? } else { VacuumProgress::default() };
+    if !set_aside.is_empty() {
+        let folders = set_aside.join("; ");
+        return Err(Incomplete(format!(
+            "the data is erased, but damaged files may still have it. Delete these folders: {folders}"
+        ))
+        .into());
+    }
     if !postponed.is_empty() {
         let nodes = postponed.join("; ");
         return Err(Incomplete(format!(
@@ -104,16 +112,16 @@ async fn erase(person: &Person, now: bool, json: bool, target: &Target) -> anyho
 }
 
 /// Waits until the nodes have rewritten their files. Returns those that cannot, with the reason.
-async fn vacuum(server: &mut RetryingClient<'_>) -> anyhow::Result<Vec<String>> {
+async fn vacuum(server: &mut RetryingClient<'_>) -> anyhow::Result<VacuumProgress> {
     let spinner = admin_client::progress::spinner("rewriting the stores");
     let begun = Instant::now();
     loop {
-        let VacuumProgress { pending, mut postponed } =
+        let VacuumProgress { pending, mut postponed, set_aside } =
             server.post_idempotent("/v1/cluster/vacuum", &json!({})).await?;
         if pending.is_empty() || begun.elapsed() > VACUUM_MAX {
             spinner.finish_and_clear();
             postponed.extend(pending.iter().map(|node| format!("{node}: still at work")));
-            return Ok(postponed);
+            return Ok(VacuumProgress { pending, postponed, set_aside });
         }
         spinner.set_message(format!("rewriting the stores of {}", pending.join(", ")));
         tokio::time::sleep(POLL).await;

@@ -171,7 +171,7 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
     let fetched = source.fetch(scratch.path()).await?;
     fetched.damaged.iter().for_each(|sentence| println!("warning: {sentence}, and was not used"));
     source.print_groups_behind(&fetched.source)?;
-    let point = fetched.source.point;
+    let point = fetched.source.complete_until(&source.key)?;
     let key = source.key_file.path();
     if is_waiting {
         let request = InitRequest {
@@ -243,7 +243,7 @@ async fn restore_in_place(arguments: &Arguments) -> anyhow::Result<()> {
         "The backup is restored. The old store is in {}: delete it when all is well. If it was damaged, check the disk.",
         kept.display()
     );
-    print_lost_period(fetched.source.point);
+    print_lost_period(fetched.source.complete_until(&source.key)?);
     if arguments.take_over {
         tokio::task::block_in_place(|| take_over::take_over(&store))?;
     } else {

@@ -30,6 +30,19 @@ pub fn root_of(data: &Path) -> PathBuf {
     parent.filter(|parent| parent.join(LOCAL_CLUSTER_FILE).exists()).unwrap_or_else(|| data.to_owned())
 }
 
+/// The folders in which stores and parts of the log have been set aside. Erasures do not reach them.
+pub(crate) fn set_aside(data: &Path) -> Vec<PathBuf> {
+    let of_log = fs::read_dir(data.join("log")).into_iter().flatten().flatten();
+    let of_log = of_log
+        .filter(|entry| entry.file_name().to_string_lossy().starts_with(DAMAGED))
+        .map(|entry| entry.path());
+    let mut folders: Vec<_> =
+        [data.join(DAMAGED), root_of(data).join(DAMAGED)].into_iter().chain(of_log).collect();
+    folders.retain(|folder| folder.read_dir().is_ok_and(|mut files| files.next().is_some()));
+    folders.dedup();
+    folders
+}
+
 /// The directory that a whole restore of `root` fills.
 pub fn first_store(root: &Path) -> PathBuf {
     if root.join(LOCAL_CLUSTER_FILE).exists() { root.join(SINGLE_NODE_NAME) } else { root.to_owned() }

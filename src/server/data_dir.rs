@@ -4,6 +4,8 @@
 //! DATA/lock            held by the process that uses the directory
 //! DATA/pid             the id of that process, while it runs
 //! DATA/cluster.key     the secrets that all other keys are derived from (0600); in no backup
+//! DATA/cluster-copy.key  its second copy
+//! DATA/reserve         space for a start on a full disk
 //! DATA/node.json       the metadata ([`NodeMetadata`])
 //! DATA/node-copy.json  its second copy
 //! DATA/last-start.json the command of the last start, and the target of backups with its sealed credentials
@@ -101,6 +103,9 @@ pub struct NodeMetadata {
     /// The fingerprint of the newest secret of the cluster key that the stores may have been written with.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_fingerprint: Option<String>,
+    /// The fingerprints of all its secrets, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub key_fingerprints: Vec<String>,
     /// The node's place in its cluster; `None` for a single node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<ClusterNodeMetadata>,
@@ -110,6 +115,9 @@ pub struct NodeMetadata {
     /// Where the edge has listened since the last start, for commands on this machine.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<SocketAddr>,
+    /// The file that this node has left in its folder of backups.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup_marker: Option<PathBuf>,
     /// The directory of the cluster's node that has replaced this single machine.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub converted_to: Option<PathBuf>,
@@ -132,6 +140,8 @@ impl DataDir {
             );
         }
         let lock = lock(path)?;
+        crate::reserve::adjust(path);
+        crate::key_copy::repair(path)?;
         let metadata = read(path)?;
         let key_file = path.join("cluster.key");
         if metadata.is_some() && !key_file.exists() {
@@ -169,6 +179,7 @@ impl DataDir {
     /// As [`DataDir::open`], and when the directory belongs to another node.
     pub fn open_node(path: &Path, settings: &Settings, node: ClusterNodeMetadata) -> anyhow::Result<Self> {
         let lock = lock_with_retry(path)?;
+        crate::reserve::adjust(path);
         let key = ClusterKey::load(&path.join("cluster.key")).context("the cluster key")?;
         let metadata = match read(path)? {
             Some(metadata) => {
@@ -192,8 +203,11 @@ impl DataDir {
 
     fn create(path: &Path, key: ClusterKey, metadata: NodeMetadata, lock: DirLock) -> anyhow::Result<Self> {
         metadata.check_key(&key).with_context(|| format!("the cluster key of {}", path.display()))?;
-        let key_fingerprint = key.fingerprints().pop().map(|(fingerprint, _)| fingerprint);
-        let metadata = NodeMetadata { key_fingerprint, ..metadata };
+        let key_fingerprints: Vec<_> =
+            key.fingerprints().into_iter().map(|(fingerprint, _)| fingerprint).collect();
+        let metadata =
+            NodeMetadata { key_fingerprint: key_fingerprints.last().cloned(), key_fingerprints, ..metadata };
+        crate::key_copy::renew(path)?;
         let dir = Self { path: path.to_owned(), key, metadata: Mutex::new(metadata), _lock: lock };
         dir.update_metadata(|_| ())?;
         let _ = fs::remove_dir_all(path.join(SCRATCH));
@@ -276,9 +290,11 @@ impl NodeMetadata {
             restored: false,
             lost: None,
             key_fingerprint: None,
+            key_fingerprints: Vec::new(),
             node: None,
             rollbacks: BTreeMap::new(),
             address: None,
+            backup_marker: None,
             converted_to: None,
         }
     }
@@ -288,15 +304,17 @@ impl NodeMetadata {
     /// # Errors
     /// When they were written with another one.
     pub fn check_key(&self, key: &ClusterKey) -> anyhow::Result<()> {
-        match &self.key_fingerprint {
-            Some(expected) if !key.fingerprints().iter().any(|(fingerprint, _)| fingerprint == expected) => {
+        let own = key.fingerprints();
+        let mut known = self.key_fingerprints.iter().chain(&self.key_fingerprint);
+        match known.rfind(|expected| !own.iter().any(|(fingerprint, _)| fingerprint == *expected)) {
+            Some(expected) => {
                 bail!(
                     "this is not the cluster key that the data was written with (its fingerprint is {}, not {expected}): put the \
                  right `cluster.key` back, as it was after the last rotation",
                     key.fingerprint()
                 )
             }
-            Some(_) | None => Ok(()),
+            None => Ok(()),
         }
     }
 }

@@ -50,9 +50,15 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     #[cfg(feature = "mcp")]
     let http = mount_assistants(http, server);
     let mail_files = crate::retention::MailFiles::of(server);
+    let data = server.data.path.clone();
     let instance = Arc::clone(&server.instance);
     let dependencies = cluster_api::Dependencies {
-        remove_erased_files: Arc::new(move || Box::pin(mail_files.clone().remove_unwanted())),
+        remove_erased_files: Arc::new(move || {
+            let folders =
+                crate::damage::set_aside(&data).iter().map(|folder| folder.display().to_string()).collect();
+            let removed = mail_files.clone().remove_unwanted();
+            Box::pin(async { removed.await.map(|()| folders) })
+        }),
         node: Arc::clone(&server.node),
         client: server.client.clone(),
         verifier: Arc::clone(&server.verifier),

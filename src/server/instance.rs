@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{GetEpoch, RecordEpoch};
+use contracts::scope;
 use group::{Call, Client, Credentials};
 use protocol::{Principal, Timestamp, Variant};
 use replica::{HealthCheck, Node, NodeStatus, Task};
@@ -210,6 +211,7 @@ impl Instance {
         })?;
         tracing::warn!(by = by.subject, "audit: this instance of the store has taken over");
         self.check(&mut probes, true).await;
+        self.set_gone_back(false);
         self.set_waiting(false);
         // A damaged security log must not keep a hotel from working.
         let log = SecurityLog { client: self.client.clone(), credentials: Arc::clone(&self.credentials) };
@@ -234,6 +236,17 @@ impl Instance {
         if !known.takes_over {
             self.check(&mut probes, false).await;
         }
+    }
+
+    /// A store that has gone back in time would sell rooms again, and the restore that repairs it would drop those bookings.
+    pub(crate) fn set_gone_back(&self, has_gone_back: bool) {
+        fn is_staff(caller: &Principal) -> bool {
+            caller
+                .scopes
+                .iter()
+                .any(|held| scope::is_of_staff(held) && !scope::grants(&[scope::CHANNEL_WRITE], held))
+        }
+        self.node.restrict_services(has_gone_back.then_some((SELLING, is_staff)));
     }
 
     fn set_replaced(&self, is_replaced: bool) {

@@ -38,6 +38,7 @@ pub mod health;
 #[cfg(feature = "ui")]
 mod installation;
 pub mod instance;
+pub mod key_copy;
 pub mod last_start;
 pub mod local_cluster;
 mod local_node;
@@ -50,8 +51,10 @@ pub mod node_processes;
 pub mod openapi;
 pub mod operator_texts;
 mod operators;
+mod pulse;
 pub mod reconciliation;
 mod reload;
+mod reserve;
 pub mod restore;
 mod retention;
 pub mod rollback;

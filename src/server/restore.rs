@@ -189,10 +189,12 @@ fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source, behin
     metadata.demo_settled = head.metadata.demo_settled;
     metadata.effects_held = true;
     metadata.location = None;
+    metadata.backup_marker = None;
     metadata.instance = InstanceMetadata::default();
     metadata.sessions_to_end = true;
     metadata.restored = true;
-    metadata.lost = source.point.or(head.at).map(|point| (point, Timestamp::wall_clock()));
+    metadata.lost =
+        source.point.or(head.at).map(|point| (archive::earliest(point, behind), Timestamp::wall_clock()));
     metadata.rollbacks.clone_from(&head.metadata.rollbacks);
     // Messages from or to a group that is behind were lost, so the index may differ from the bookings.
     if let Some(point) = behind.values().min() {

@@ -6,13 +6,16 @@
 //! - A node does not wait if another one that is still running has ended its wait: the store has been in use since.
 //! - A machine that is put back with its memory does not start. It waits again when its clock jumps, and each shipment and each mark
 //!   begins with a comparison.
-//! - Once the store is found to have gone back, every node holds the effects of the groups that it leads, as after a restore.
+//! - Once the store is found to have gone back, every node holds the effects of the groups that it leads, as after a restore, and
+//!   takes commands from staff only.
+//! - Only the target can show that a store has not gone back: the bank may lack an hour of work. Its answer goes out with the [`Pulse`].
 
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
 use anyhow::anyhow;
 use contracts::payments::{AreRecorded, BankMode, GetReconciledUntil, Recorded, reconcile_from};
+use contracts::reservations;
 use group::{Call, Credentials};
 use protocol::Timestamp;
 use replica::{HealthCheck, Node};
@@ -24,6 +27,7 @@ use crate::data_dir::{DataDir, groups_of};
 use crate::first_start::error_of;
 use crate::instance::{Instance, SELLING, take_over_command};
 use crate::marks::{self, GoneBack, Marks};
+use crate::pulse::Pulse;
 use crate::sealed::SealedValues;
 use crate::settings::Backups;
 use crate::times::readable;
@@ -54,6 +58,7 @@ pub(crate) struct Witnesses {
     backups: Backups,
     mark_every: Duration,
     inquiry: Inquiry,
+    pulse: Pulse,
     /// When this node last tried to leave a mark, and the [activity](Self::activity) at its last success.
     marked: Option<(Instant, Option<u64>)>,
 }
@@ -66,6 +71,8 @@ struct Inquiry {
     is_open: Open,
     /// Whether an answer is needed before the store can be trusted.
     needs_answer: bool,
+    /// Whether the target has this store's last changes, and no later ones.
+    is_latest: bool,
     failure: Option<String>,
 }
 
@@ -90,7 +97,7 @@ impl Open {
 
 impl Inquiry {
     fn new(is_open: Open, needs_answer: bool) -> Self {
-        Self { begun: Instant::now(), asked_at: None, is_open, needs_answer, failure: None }
+        Self { begun: Instant::now(), asked_at: None, is_open, needs_answer, is_latest: false, failure: None }
     }
 }
 
@@ -139,24 +146,25 @@ impl Witnesses {
             credentials: Arc::clone(&server.credentials),
             mark_every: server.dependencies.reconcile_every.min(MARK_EVERY_MAX),
             inquiry: Inquiry::new(open, instance.is_waiting()),
+            pulse: Pulse::new(server.client.clone(), Arc::clone(&server.credentials)),
             marked: None,
             backups,
             instance,
         }
     }
 
-    /// Never returns, unless there is no witness.
+    /// Never returns.
     pub async fn watch(mut self) {
         let all = self.inquiry.is_open;
         let mut last_round = SystemTime::now();
-        while all.any() {
+        loop {
             let now = SystemTime::now();
-            if now.duration_since(last_round).is_ok_and(|passed| passed > STANDSTILL) {
+            if all.any() && now.duration_since(last_round).is_ok_and(|passed| passed > STANDSTILL) {
                 self.instance.set_waiting(true);
                 self.inquiry = Inquiry::new(all, true);
             }
             last_round = now;
-            let round = self.round(all.bank).await;
+            let round = if all.any() { self.round(all.bank).await } else { Ok(()) };
             if let Err(error) = &round {
                 tracing::debug!("the store was not compared with its witnesses: {error:#}");
             }
@@ -165,6 +173,9 @@ impl Witnesses {
                 self.instance.is_waiting() && !is_over && (self.inquiry.needs_answer || round.is_err());
             self.report_silence(waits);
             if !waits {
+                if self.node.leads(IN_CHARGE) {
+                    self.pulse.send_if_due(self.inquiry.is_latest).await;
+                }
                 self.instance.set_waiting(false);
             }
             tokio::time::sleep(if waits { POLL_WAITING } else { POLL }).await;
@@ -190,7 +201,9 @@ impl Witnesses {
         let gone_back = marks.gone_back.filter(|_| is_comparable);
         let problem = gone_back.filter(|_| is_in_charge).map(|found| self.advice(found));
         self.node.report_health(HealthCheck::History, problem.map_or(Ok(()), Err));
+        self.instance.set_gone_back(gone_back.is_some());
         if let Some(found) = gone_back {
+            self.inquiry.is_latest = false;
             return self.hold(found).await;
         }
         if may_ask && is_in_charge && has_bank && !self.inquiry.is_open.bank {
@@ -218,6 +231,9 @@ impl Witnesses {
             async { if open.bank { Some(timely(limit, self.ask_bank(marks)).await) } else { None } },
         );
         let inquiry = &mut self.inquiry;
+        // A target to which nothing was ever shipped has nothing to compare.
+        inquiry.is_latest |=
+            matches!(target, Some(Ok(()))) && marks.arrived_at(&self.backups.place()).is_some();
         inquiry.asked_at = Some(Instant::now());
         inquiry.is_open = Open { target: matches!(target, Some(Err(_))), bank: matches!(bank, Some(Err(_))) };
         inquiry.needs_answer &= !matches!(target, Some(Ok(()))) && !matches!(bank, Some(Ok(())));
@@ -253,7 +269,7 @@ impl Witnesses {
     }
 
     async fn ask_bank(&self, marks: &Marks) -> anyhow::Result<()> {
-        if !self.has_unknown_mark().await? && self.has_unknown_payment().await? {
+        if !self.has_unknown_mark().await? && self.has_unknown_record().await? {
             marks::record_gone_back(
                 &self.sealed,
                 marks.epoch,
@@ -281,8 +297,9 @@ impl Witnesses {
         Ok(is_unknown)
     }
 
-    /// A payment is stored before the bank gets it. Only a store that knows of a loss, or was replaced, may lack one.
-    async fn has_unknown_payment(&self) -> anyhow::Result<bool> {
+    /// A payment, a cancellation or a change is stored before the bank gets it. Only a store that knows of a loss, or was replaced, may
+    /// lack one.
+    async fn has_unknown_record(&self) -> anyhow::Result<bool> {
         let known = self.sealed.data.metadata().instance;
         let is_held = self.node.status().iter().any(|replica| replica.effects_held);
         if is_held || known.newest_epoch > known.epoch || !self.node.damaged_groups().is_empty() {
@@ -300,6 +317,20 @@ impl Witnesses {
             let recorded =
                 self.instance.call(AreRecorded { objects: vec![Recorded::Payment(payment)] }).await?;
             if recorded.contains(&false) {
+                return Ok(true);
+            }
+        }
+        let client = &self.sealed.client;
+        let shards =
+            client.call_every_shard(&call, reservations::GetReconciledUntil).await.map_err(error_of)?;
+        if shards.iter().any(|shard| shard.lacks_lost_bookings) {
+            return Ok(false);
+        }
+        for record in self.instance.bank.latest_recovery_records(from).await.map_err(anyhow::Error::msg)? {
+            let request =
+                reservations::GetBookingStates { payments: vec![(record.reservation, record.payment)] };
+            let states = self.instance.call(request).await?;
+            if states.into_iter().flatten().any(|state| state.was_confirmed && state.lacks(record.kind)) {
                 return Ok(true);
             }
         }
@@ -400,7 +431,7 @@ impl Witnesses {
             ),
         };
         format!(
-            "this store has gone back in time, as when an earlier disk is put back: changes after {} may be missing. Backups, updates \
+            "this store has gone back in time, as when an earlier disk is put back: changes after {} may be missing. Sales, backups, updates \
              of portals, emails and payments are paused. {choice}",
             readable(found.since)
         )

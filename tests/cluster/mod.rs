@@ -20,6 +20,7 @@ mod guide;
 mod history;
 mod isolated_service;
 mod key_rotation;
+mod last_release;
 mod linearizability;
 mod load;
 mod login;

@@ -39,7 +39,7 @@ fn next_release() -> PathBuf {
     prerequisites::require("the next release", "run tests/run next-release", next.is_file().then_some(next))
 }
 
-fn restart(cluster: &mut Cluster, name: &str, program: &Path) {
+pub(super) fn restart(cluster: &mut Cluster, name: &str, program: &Path) {
     cluster.stop(name);
     cluster.set_program(name, Some(program.to_owned()));
     cluster.launch(name);

@@ -22,6 +22,7 @@ const ONLY_AT_DESK: &[(&str, &str)] = &[
     ("GetChartRows", "some rows of `getTapeChart`"),
     ("GetReservations", "`getReservation` for all rows of a page"),
     ("ListHotelFindings", "`listFindings`, for one hotel"),
+    ("GetLastReceipt", "the latest `receipt_number` of `listPayments`"),
     ("GetHotelTime", "the time of `getTestClock`"),
     ("GetRehearsal", "previews a change of the server's bank, which is a setting of its operator"),
     ("stripe_account::of_page", "the key for the card form in a page; the API has `getPaymentSettings`"),

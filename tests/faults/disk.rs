@@ -72,13 +72,9 @@ mod with_tools {
         assert!(!found["items"].as_array().unwrap().is_empty(), "{found}");
         // The operator frees disk space and restarts the server: nothing is lost, and it serves again.
         server.kill();
-        let full = server.try_start().await;
-        if let Err(why) = &full {
-            assert!(
-                why.contains("No space left") || why.contains("space"),
-                "it does not say that the disk is full: {why}"
-            );
-        }
+        server.start().await;
+        let status = server.admin().await.get("/v1/cluster").await.expect(200).json();
+        assert!(status["attention"].to_string().contains("disk"), "{status}");
         server.kill();
         std::fs::remove_file(&ballast).unwrap();
         server.start().await;

@@ -200,13 +200,15 @@ mod with_tools {
         let notes = partner.get(&format!("{path}/refund-receipts")).await.expect(200).json();
         assert_eq!(
             (&notes["items"][0]["number"], &notes["items"][0]["amount"]),
-            (&json!("RF-000001"), &held["total"]["amount"]),
+            (&json!("TEST-RF-000001"), &held["total"]["amount"]),
             "{notes}"
         );
-        let note =
-            partner.get(&format!("{path}/refund-receipts/RF-000001/refund-receipt.pdf")).await.expect(200);
+        let note = partner
+            .get(&format!("{path}/refund-receipts/TEST-RF-000001/refund-receipt.pdf"))
+            .await
+            .expect(200);
         let read = pdf_text(&note.bytes);
-        assert!(read.contains("RF-000001") && read.contains(text(&payment["receipt_number"])), "{read}");
+        assert!(read.contains("TEST-RF-000001") && read.contains(text(&payment["receipt_number"])), "{read}");
         let refund_mail = server.mail("lucja@guest.example", "Refund").await;
         pdf_text(&refund_mail.pdf().expect("the mail has no refund receipt").bytes);
         assert_eq!(cancelled["cancelled_by"], "partner");

@@ -21,6 +21,7 @@ mod feed_replay;
 mod going_live;
 mod guest;
 mod guides;
+mod harm;
 mod http;
 mod input;
 mod languages;

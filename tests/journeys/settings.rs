@@ -88,6 +88,17 @@ async fn a_store_is_not_opened_without_its_cluster_key() {
     server.stop();
     let data = server.data.clone();
     let (key, kept) = (data.join("cluster.key"), server.path().join("kept.key"));
+    let intact = std::fs::read(&key).unwrap();
+    let mut damaged = intact.clone();
+    damaged[12] = if damaged[12] == b'A' { b'B' } else { b'A' };
+    std::fs::write(&key, damaged).unwrap();
+    let checked = server.auberge(&["check", "--data", data.to_str().unwrap()]);
+    assert!(checked.code == Some(1) && checked.out.contains("replaces it by its copy"), "{checked:?}");
+    server.start().await;
+    server.stop();
+    assert_eq!(std::fs::read(&key).unwrap(), intact);
+
+    std::fs::remove_file(data.join("cluster-copy.key")).unwrap();
     std::fs::rename(&key, &kept).unwrap();
     let why = server.try_start().await.unwrap_err();
     assert!(why.contains("cluster.key is missing"), "{why}");

@@ -47,6 +47,8 @@ const FIREFOX: &str = "Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101 
 /// The stand-in for Beds24 that a server needs for its past. Keep it as long as the server runs.
 pub struct Past {
     beds24: Arc<beds24_stand_in::Server>,
+    /// The sources whose `tests/year` plays it. Their SDK must fit the server.
+    pub sources: PathBuf,
 }
 
 /// A running server or cluster, as its operator reaches it.
@@ -68,7 +70,10 @@ impl Past {
         let installed = (Ran::of(Command::new(make).arg("tools")).code == Some(0)).then_some(());
         let remedy = "openapi/sdk/run tools python says how to install them";
         prerequisites::require("the tools of the python SDK", remedy, installed);
-        Self { beds24: Arc::new(beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap()) }
+        Self {
+            sources: test_support::workspace().to_owned(),
+            beds24: Arc::new(beds24_stand_in::Server::start("127.0.0.1:0").await.unwrap()),
+        }
     }
 
     /// The environment that every node needs.
@@ -130,7 +135,7 @@ impl Past {
 
     /// Returns the id of the hotel.
     async fn play_year(&self, site: &Site) -> String {
-        let mut year = Command::new(test_support::workspace().join("tests/year/run"));
+        let mut year = Command::new(self.sources.join("tests/year/run"));
         year.args(["past", "--beds24", self.beds24.url(), "--bank", &site.bank.url]);
         year.arg("--bank-key").args(&site.bank.token).arg("--binary").arg(&site.program);
         year.arg("--admin").arg(&site.admin_file).arg("--outbox").arg(&site.outbox);

@@ -9,7 +9,11 @@ use store::{Disk, State};
 use crate::conformance::shards::{constructed, declared};
 
 /// The trees that may be empty.
-const EMPTY: [(&str, &str); 3] = [
+const EMPTY: [(&str, &str); 6] = [
+    // These three need an outage of more than an hour. Their rows have only ids, times and a count.
+    ("reservations", "held charges"),
+    ("payments", "gap"),
+    ("payments", "resumed receipts"),
     // Its rows need visitors from other machines. A row is only a time.
     ("reservations", "surges"),
     // Its rows exist only from a restore until the bank has been read. The recorded server is past that, or it would charge no saved card.

@@ -42,7 +42,7 @@ class Auditor:
             DoorLock(site),
             NightReports(),
             self.books,
-            InvoiceVat(closings),
+            *([InvoiceVat(closings)] if site.has_invoices else []),
         ]
         self._reported: set[tuple[str, str]] = set()
         self.unproven = {comparison.name for comparison in self._comparisons}

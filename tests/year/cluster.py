@@ -12,7 +12,7 @@ import signal
 import socket
 import subprocess
 from collections import Counter
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any
 
@@ -46,23 +46,38 @@ class Cluster:
             "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOM_NIGHTS_MAX": "10000",
         }
         self._processes: list[subprocess.Popen[bytes]] = []
+        self._ahead = timedelta()
 
     def start(self, days_ahead: int = 0) -> str:
         """Returns the banner. With `days_ahead`, the machine's clock is wrong."""
         if len(self.nodes) > 1:
-            wrong = {
-                "LD_PRELOAD": str(FAKETIME),
-                "FAKETIME": f"+{days_ahead}d",
-                "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-                "NO_FAKE_STAT": "1",
-            }
-            return self._started("to restart:", self._spawn(*self._serve(), variables=wrong if days_ahead else None))
+            wrong = _shifted(timedelta(days=days_ahead)) if days_ahead else None
+            return self._started("to restart:", self._spawn(*self._serve(), variables=wrong))
         # A single server does not tell the keys of its bank. This command does, and leaves them in the bank's store.
         self.data.mkdir(mode=0o700)
         address = f"127.0.0.1:{self._bank_port}"
         self._started("webhook_secret", self._spawn("bank", "--data", self.data, "--address", address))
         self.stop()
         return self._started("Auberge is ready", self._spawn(*self._serve()))
+
+    def lose_witnesses(self) -> None:
+        """From now on, backups stay on the server's disk, and Beds24 does not answer."""
+        del self._environment["AUBERGE_BACKUPS__TARGET"]
+        self._environment["AUBERGE_CHANNELS__BEDS24_URL"] = f"http://127.0.0.1:{_free_ports(1)[0]}"
+        self.stop()
+        self.start()
+
+    def start_later(self, after: timedelta, on_image: bool) -> None:
+        """The machine is off for so long, and the owner then confirms its clock."""
+        if on_image:
+            self.put_back_image()
+        else:
+            self._crash()
+        self._ahead += after
+        self._environment |= _shifted(self._ahead)
+        self.start()
+        self.command("cluster", "confirm-clock")
+        self.wait_until_solved("clock")
 
     def start_by(self, command: str) -> None:
         """One that a message gives."""
@@ -257,6 +272,16 @@ class Cluster:
                 subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
             )
         return log
+
+
+def _shifted(by: timedelta) -> dict[str, str]:
+    """The variables of a process whose clock is ahead."""
+    return {
+        "LD_PRELOAD": str(FAKETIME),
+        "FAKETIME": f"+{by.total_seconds():.0f}",
+        "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+        "NO_FAKE_STAT": "1",
+    }
 
 
 def _stands_still(pid: int) -> bool:

@@ -155,7 +155,7 @@ class NightAudit(Comparison):
             "dispute",
             "portal amount",
             "virtual card",
-            "missing invoice",
+            *["missing invoice"] * ledger.has_invoices,
         )
         tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
         return tasks | {("the hotel", "business date"): ledger.today}

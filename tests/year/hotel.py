@@ -111,7 +111,7 @@ def euros(cents: int) -> Money:
     return Money(amount=cents, currency="EUR")
 
 
-def settings(rooms: Mapping[str, int]) -> HotelCreate:
+def settings(rooms: Mapping[str, int], has_invoices: bool) -> HotelCreate:
     return HotelCreate.model_validate(
         {
             "reference": "year",
@@ -120,7 +120,7 @@ def settings(rooms: Mapping[str, int]) -> HotelCreate:
             "postcode": "1100-048",
             "city": "Lisbon",
             "country": "PT",
-            "acknowledged_uncertified": ["cash", "invoices"],
+            "acknowledged_uncertified": ["cash", "invoices"] if has_invoices else ["cash"],
             "latitude": 38.71,
             "longitude": -9.14,
             "time_zone": ZONE.key,

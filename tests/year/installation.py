@@ -30,7 +30,15 @@ BOOKING_SCOPES = "reservations:read reservations:write payments:read payments:wr
 
 
 class Installation:
-    def __init__(self, cluster: Cluster, beds24: Beds24, pool: ThreadPoolExecutor, rooms: Mapping[str, int]) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        beds24: Beds24,
+        pool: ThreadPoolExecutor,
+        rooms: Mapping[str, int],
+        has_invoices: bool = True,
+    ) -> None:
+        self.has_invoices = has_invoices
         banner = cluster.start()
         self.cluster, self.bank, self.beds24, self.pool = cluster, Bank(cluster), beds24, pool
         self._balancer = Balancer(cluster.ports)
@@ -60,7 +68,7 @@ class Installation:
         if link := re.search(r"/setup\?key=\S+", banner):
             self.manager.submit(self.manager.open(link[0]).form("/setup"), name="Manager", **MANAGER)
 
-        created = self.owner.hotels.create(hotel.settings(rooms))
+        created = self.owner.hotels.create(hotel.settings(rooms, has_invoices))
         self.id = created.id
         self.desk = self._of_hotel("Desk", "desk:write billing:write refunds:write payments:write")
         self.till = self._of_hotel("Till", "folio:write")

@@ -458,6 +458,7 @@ class Ledger:
     first_day: date = date.max
     """That of the import."""
     today: date = date.min
+    has_invoices: bool = True
     accounts: dict[str, Account] = field(default_factory=dict)
     """By reference. An account is replaced, and never changed."""
     requests: dict[str, Account] = field(default_factory=dict)

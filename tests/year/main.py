@@ -18,6 +18,7 @@ import beds24
 import emergency_list
 import faults
 import final_audit
+import outages
 import stories
 from cluster import SHIP_SECS, Cluster
 from installation import Installation
@@ -54,7 +55,7 @@ def parse() -> argparse.Namespace:
         help="with a file: the most days to play before the first arrival",
     )
     add("--seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
-    add("--faults", action="store_true", help="kill nodes, move replicas, lose disks, set a wrong clock, damage data")
+    add("--faults", action="store_true", help="kill and stop nodes, move replicas, lose disks, set a wrong clock")
     add(
         "--fault",
         action="append",
@@ -69,6 +70,7 @@ def parse() -> argparse.Namespace:
         metavar="SECONDS",
         help="how often changes are backed up, which most faults wait for (default: %(default)s)",
     )
+    add("--invoices-off", action="store_true", help="the hotel writes its tax invoices in another program")
     add("--join", action="store_true", help="start one more node halfway, which the cluster has to fill by itself")
     add(
         "--nodes",
@@ -94,6 +96,7 @@ def parse() -> argparse.Namespace:
     add("--requests", type=int, default=8, metavar="N", help="at the same time (default: %(default)s)")
     add("--keep-going", action="store_true", help="go on after a day with differences")
     options = parser.parse_args()
+    options.has_outages = options.faults and not options.invoices_off
     options.faults = options.fault or (faults.ALL if options.faults else ())
     if options.faults and options.nodes == 1:
         parser.error("--faults needs several nodes")
@@ -102,7 +105,7 @@ def parse() -> argparse.Namespace:
     options.beds24 = (options.beds24 or options.binary.with_name("beds24-stand-in")).resolve()
     if not options.beds24.exists():
         parser.error(f"{options.beds24} is missing: build the package beds24-stand-in, or pass --beds24")
-    sizes = ("bookings", "first_arrival", "days", "every", "arrivals", "past", "seed")
+    sizes = ("bookings", "first_arrival", "days", "every", "arrivals", "past", "seed", "invoices_off")
     options.is_default_play = all(getattr(options, name) == parser.get_default(name) for name in sizes)
     return options
 
@@ -110,6 +113,8 @@ def parse() -> argparse.Namespace:
 def main(options: argparse.Namespace, beds24_url: str) -> int:
     selection = select(options)
     written = stories.write(selection.rows, options.seed, selection.days[0])
+    if options.invoices_off:
+        written = [stories.without_invoices(story) for story in written]
     script = Script(written, selection)
     introduce(selection, written, script)
 
@@ -122,7 +127,7 @@ def main(options: argparse.Namespace, beds24_url: str) -> int:
     passed = False
     try:
         with ThreadPoolExecutor(options.requests) as pool:
-            site = Installation(cluster, account, pool, script.rooms)
+            site = Installation(cluster, account, pool, script.rooms, has_invoices=not options.invoices_off)
             passed = run(Play(script, site, options.seed, options.patience), selection, written, options)
     except (AubergeError, Failure) as error:
         print(f"stopped: {error}")
@@ -192,7 +197,8 @@ def run(play: Play, selection: Selection, written: list[stories.Story], options:
         print(f"the final audit: {difference}")
         count += 1
     if options.faults:
-        for difference in play.documents.read(play.site):
+        later = outages.differences(play.site, play.documents) if options.has_outages else []
+        for difference in later + play.documents.read(play.site):
             print(difference)
             count += 1
         print(f"{len(play.documents.by_number)} numbers of invoices and receipts were compared")

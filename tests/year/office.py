@@ -158,12 +158,12 @@ def _line(account: Account) -> dict[str, object]:
 
 
 def issue_withheld_invoices(site: Installation, ledger: Ledger) -> list[str]:
-    """The guests have left no address, so the desk does without. Returns the invoices that needed none."""
+    """The guests have left no address, so the desk issues plain bills. Returns the invoices that needed none."""
     differences = []
     for found in list(site.desk.invoices.list_uninvoiced_reservations(site.id, limit=100)):
         account = ledger.accounts[site.reference(found.id)]
         if account.booking.channel != "import":
-            total = site.desk.invoices.create(found.id, models.InvoiceCreate()).total.amount
+            total = site.desk.invoices.create(found.id, models.InvoiceCreate(plain_bill=True)).total.amount
             # It stays withheld if a late no-show or a discount has lowered the bill since.
             if max(total, account.bill_at_close) <= SIMPLIFIED_MAX:
                 differences.append(f"{account.booking.reference}: an invoice of {total} was withheld")

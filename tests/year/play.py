@@ -132,7 +132,7 @@ class Script:
 class Play:
     def __init__(self, script: Script, site: Installation, seed: int, patience: float) -> None:
         self.script, self.ledger = script, Ledger(script.rooms, script.groups, script.days[-1])
-        self.site = site
+        self.site, self.ledger.has_invoices = site, site.has_invoices
         self.auditor = Auditor(self.site, patience, script.closings)
         self.documents = Documents()
         self.counts: Counter[str] = Counter()

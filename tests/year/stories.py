@@ -43,6 +43,11 @@ def write(rows: list[Row], seed: int, opening: date) -> list[Story]:
     return [_with_portal(one, next(numbers), dealer) if one.booking.channel == "portal" else one for one in written]
 
 
+def without_invoices(story: Story) -> Story:
+    kept = [timed for timed in story.steps if not isinstance(timed[1], steps.Invoice | steps.CorrectInvoice)]
+    return replace(story, steps=kept)
+
+
 def _with_portal(story: Story, number: int, dealer: Dealer) -> Story:
     """Beds24 shows only the latest state of a booking. After a restore, the server could not see two steps of the lost day."""
     days = [now.date() for now, step in story.steps if isinstance(step, steps.PORTAL_STEPS)]

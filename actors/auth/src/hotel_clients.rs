@@ -2,7 +2,7 @@
 
 use contracts::auth::{
     ClientKind, ClientProfile, CreateClient, CreateHotelClient, GrantType, HOTEL_CLIENTS_MAX, NewHotelClient,
-    Refusal, RevokeClient, RevokeHotelClient, is_for_hotel_clients,
+    Refusal, RevokeClient, RevokeClientsOf, RevokeHotelClient, TakeOverHotelClient, is_for_hotel_clients,
 };
 use contracts::{role_at, scope, staff_may};
 use domain::HotelId;
@@ -49,6 +49,36 @@ pub(crate) fn revoke(
         return Err(Refusal::NoSuchClient);
     }
     apply::revoke::client(turn, RevokeClient { client_id, expect: None }, Some(hotel))
+}
+
+pub(crate) fn take_over(
+    turn: &mut Turn<'_, Auth>,
+    request: &TakeOverHotelClient,
+) -> Result<ClientProfile, Refusal> {
+    let TakeOverHotelClient { hotel, client_id: id } = request;
+    require(turn.caller(), *hotel, scope::STAFF_WRITE)?;
+    let client =
+        turn.get(&CLIENTS, id).filter(|client| client.hotel() == Some(*hotel) && client.revoked_at.is_none());
+    let client = Client {
+        created_by: turn.caller().effective_subject().parse().ok(),
+        ..client.ok_or(Refusal::NoSuchClient)?
+    };
+    turn.put(&CLIENTS, id, &client);
+    let entry = apply::client_entry(turn, contracts::events::SecurityKind::ClientTakenOver, id, Some(*hotel));
+    turn.audit(entry.key(), entry);
+    Ok(client.profile(id, turn.now()))
+}
+
+/// Roles change rarely, and a hotel has few clients, so it reads them all.
+pub(crate) fn revoke_of(turn: &mut Turn<'_, Auth>, request: &RevokeClientsOf) -> Result<(), Refusal> {
+    for ((hotel, client_id), ()) in turn.first(&HOTEL_CLIENTS, usize::MAX) {
+        let is_theirs =
+            turn.get(&CLIENTS, &client_id).is_some_and(|client| client.created_by == Some(request.user));
+        if is_theirs && !request.kept_hotels.contains(&hotel) {
+            apply::revoke::client(turn, RevokeClient { client_id, expect: None }, Some(hotel))?;
+        }
+    }
+    Ok(())
 }
 
 pub(crate) fn list(

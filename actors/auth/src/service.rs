@@ -87,6 +87,7 @@ impl Service for Auth {
     type Note = ();
 
     const TREES: &[&[Declaration]] = &[state::TREES];
+    const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
@@ -99,6 +100,10 @@ impl Service for Auth {
             }
             Command::RevokeClient(request) => apply::revoke::client(turn, request, None).map(Reply::from),
             Command::CreateHotelClient(request) => hotel_clients::create(turn, request).map(Reply::from),
+            Command::TakeOverHotelClient(request) => {
+                hotel_clients::take_over(turn, &request).map(Reply::from)
+            }
+            Command::RevokeClientsOf(request) => hotel_clients::revoke_of(turn, &request).map(Reply::from),
             Command::RevokeHotelClient(request) => hotel_clients::revoke(turn, request).map(Reply::from),
             Command::IssueAuthorizationCode(request) => {
                 apply::authorize::issue_code(turn, request).map(Reply::from)

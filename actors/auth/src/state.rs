@@ -120,6 +120,8 @@ pub(crate) struct Client {
     pub previous_secret: Option<PreviousSecret>,
     /// Grows when it loses scopes or hotels, which revokes its access tokens.
     pub epoch: u32,
+    /// See [`ClientProfile::created_by`].
+    pub created_by: Option<domain::UserId>,
 }
 
 /// A secret that was replaced.
@@ -183,6 +185,7 @@ impl Client {
             created_at: self.created_at,
             revoked_at: self.revoked_at,
             overlap_until: previous.map(|previous| previous.until),
+            created_by: self.created_by,
         }
     }
 }

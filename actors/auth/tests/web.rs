@@ -201,7 +201,7 @@ impl Web {
         let session = self.services.client().call(&call, request).await.unwrap().session;
         let cookie = serde_json::json!({"guest": "gst_1", "user": {"session": session}, "flash": null});
         let sealed = self.cluster.seal(SESSIONS).seal(&cookie, None);
-        (session, format!("{}={sealed}", visitor::browser_session::COOKIE))
+        (session, format!("__Host-{}={sealed}", visitor::browser_session::COOKIE))
     }
 
     /// Sends a request with a cookie.

@@ -74,6 +74,7 @@ impl Service for Channels {
 
     const NEEDS_CERTAIN_TIME: bool = true;
     const TREES: &[&[group::Declaration]] = &[state::TREES];
+    const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {

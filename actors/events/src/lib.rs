@@ -70,6 +70,7 @@ impl Service for Events {
     type Note = ();
 
     const TREES: &[&[group::Declaration]] = &[state::TREES];
+    const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::dispatch(turn, command)

@@ -3,7 +3,7 @@
 use contracts::reservations::{BookingLink, Owner};
 use contracts::{hotels_of, may_at_all_hotels, scope, staff_may};
 use domain::HotelId;
-use protocol::Principal;
+use protocol::{Personal, Principal};
 
 use crate::state::Record;
 
@@ -48,19 +48,24 @@ impl Record {
     /// Whether `caller` is a partner, and somebody else has paid. It then reads the state and the amounts, but neither the card nor
     /// the documents, which name the guest and the buyer. A charge of a saved card belongs to whoever has saved it.
     fn is_withheld_from(&self, caller: &Principal) -> bool {
-        let subject = caller.effective_subject();
-        matches!(Owner::of_subject(subject), Some(Owner::Client(_)))
-            && self.owner != subject
+        self.is_partner(caller) && self.owner != caller.effective_subject()
+    }
+
+    pub fn is_partner(&self, caller: &Principal) -> bool {
+        matches!(Owner::of_subject(caller.effective_subject()), Some(Owner::Client(_)))
             && !self.is_read_in_full_by(caller)
     }
 
-    /// Without the reason for a void, unless `caller` is staff, and without a card that is withheld.
+    /// Without the reason for a void, unless `caller` is staff, and without a card that is withheld. A partner gets none of staff's words.
     pub fn shown_to(mut self, caller: &Principal) -> Self {
         if self.is_voided() && !self.is_read_in_full_by(caller) {
             self.void_reason = Some(String::new());
         }
         if self.is_withheld_from(caller) {
             self.method = None;
+        }
+        if self.is_partner(caller) {
+            self.refunds.erase();
         }
         self
     }

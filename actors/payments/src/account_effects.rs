@@ -52,6 +52,7 @@ fn account_of(view: &View<'_>, effect: &Effect) -> Option<BankAccountId> {
         Effect::FindCharge { account, .. } => return account.clone(),
         Effect::Reconcile { .. }
         | Effect::MailReceipt { .. }
+        | Effect::MailVoid { .. }
         | Effect::MailRefund { .. }
         | Effect::MailLoss { .. } => return None,
     };

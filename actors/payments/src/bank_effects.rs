@@ -103,9 +103,10 @@ impl BankEffects {
                 found.map_or_else(Outcome::Retry, |()| Outcome::Done)
             }
             Effect::WriteRecoveryRecord { record } => self.write_recovery_record(record).await,
-            Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. } => {
-                Outcome::Poison("a mail is no request to the bank".to_owned())
-            }
+            Effect::MailReceipt { .. }
+            | Effect::MailVoid { .. }
+            | Effect::MailRefund { .. }
+            | Effect::MailLoss { .. } => Outcome::Poison("a mail is no request to the bank".to_owned()),
         }
     }
 

@@ -24,7 +24,9 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
         Effect::WriteRecoveryRecord { record } => bank().about(record.reservation),
         Effect::Reconcile { .. } => bank(),
         Effect::ReconcileAccount { account, .. } => bank().about(account.0),
-        Effect::MailReceipt { payment } | Effect::MailLoss { payment, .. } => mail(payment).about(payment),
+        Effect::MailReceipt { payment } | Effect::MailVoid { payment } | Effect::MailLoss { payment, .. } => {
+            mail(payment).about(payment)
+        }
         Effect::MailRefund { payment, refund } => mail(payment).about(refund),
     }
 }

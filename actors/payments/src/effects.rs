@@ -47,7 +47,8 @@ impl PaymentEffects {
 impl Effects<Payments> for PaymentEffects {
     async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
         match effect {
-            Effect::MailReceipt { payment } => self.mails.receipt(context, payment).await,
+            Effect::MailReceipt { payment } => self.mails.receipt(context, payment, false).await,
+            Effect::MailVoid { payment } => self.mails.receipt(context, payment, true).await,
             Effect::MailRefund { payment, refund } => self.mails.refund(context, payment, refund).await,
             Effect::MailLoss { payment, refund } => {
                 self.mails.loss(context, &self.at_bank.bank.within(&context.trace), payment, refund).await
@@ -61,6 +62,7 @@ impl Effects<Payments> for PaymentEffects {
         matches!(
             effect,
             Effect::MailReceipt { .. }
+                | Effect::MailVoid { .. }
                 | Effect::MailRefund { .. }
                 | Effect::MailLoss { .. }
                 | Effect::Reconcile { .. }

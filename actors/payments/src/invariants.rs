@@ -54,7 +54,7 @@ fn a_void_moves_no_money(id: PaymentId, record: &Record) -> Option<String> {
 
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {
     let paid = record.intent.is_some() || record.hotel_method.is_some();
-    let proof = (record.is_imported || (paid && record.receipt.is_some())) && record.captured > 0;
+    let proof = (record.is_imported || (paid && record.has_receipt())) && record.captured > 0;
     // A mismatched capture has no receipt.
     if record.stage == Stage::Mismatched {
         let wrong = record.intent.is_none() || record.receipt.is_some() || record.captured <= 0;
@@ -80,7 +80,7 @@ fn documents_have_their_texts_until_an_erasure(view: &View<'_>, record: &Record)
 
 /// Skips mismatched captures, which have no receipt to credit.
 fn each_refund_that_succeeded_has_a_refund_receipt(id: PaymentId, record: &Record) -> Option<String> {
-    record.receipt?;
+    record.receipt.filter(|_| !record.documents_wait)?;
     let credited: i64 = record
         .refund_receipts
         .iter()

@@ -149,6 +149,8 @@ pub enum Effect {
     ReconcileAccount { account: contracts::payments::BankAccountId, run: u128 },
     /// Restores a deleted payment if its intent has been charged after all.
     FindCharge { payment: PaymentId, intent: String, account: Option<contracts::payments::BankAccountId> },
+    /// Tells the guest that a receipt is void.
+    MailVoid { payment: PaymentId },
 }
 
 /// The timers of the service. Stored: variants are only appended.
@@ -172,6 +174,8 @@ pub enum Timer {
     StillMissing(contracts::payments::PaymentMissing),
     /// Check an unknown open payment again, now that reconciliation may have caught up with the bank.
     CheckOpen(contracts::payments::CheckOpenPayment),
+    /// The next receipts that have waited for their numbers can be issued.
+    IssueReceipts(domain::HotelId),
 }
 
 impl Service for Payments {
@@ -181,6 +185,7 @@ impl Service for Payments {
     type Note = ();
 
     const TREES: &[&[group::Declaration]] = &[state::TREES];
+    const RULES: u32 = 2;
     const NEEDS_CERTAIN_TIME: bool = true;
 
     fn distribution() -> Option<Distribution> {
@@ -198,6 +203,8 @@ impl Service for Payments {
     fn catch_up(&self, turn: &mut Turn<'_, Self>, lost: protocol::LostPeriod) {
         let mut compared = turn.get(&state::RECONCILED, &0).unwrap_or_default();
         compared.lost = Some(lost);
+        apply::numbering::notice_gap(turn);
+        apply::numbering::end_doubt(turn);
         turn.put(&state::RECONCILED, &0, &compared);
         turn.emit(0, contracts::events::Publish::gap(lost));
     }
@@ -212,6 +219,7 @@ impl Service for Payments {
         Some(match timer {
             Timer::Expire(_) => limits::PAY_WITHIN_SECS,
             Timer::Recheck(_) => limits::RECHECK_SECS_MAX,
+            Timer::IssueReceipts(_) => 1,
             Timer::RecheckRefund(..) => limits::REFUND_RECHECK_DAYS[2] * 24 * 3600,
             Timer::Reconcile | Timer::ReconcileAccount(..) => limits::RECONCILE_SECS_MAX,
             Timer::RetryFinding(_) | Timer::StillMissing(_) | Timer::CheckOpen(_) => {
@@ -258,6 +266,7 @@ impl Service for Payments {
             | Query::GetReconciliationHealth(_)
             | Query::ListHotelFindings(_)
             | Query::ListLostBookings(_)
+            | Query::GetLastReceipt(_)
             | Query::ListFindings(_) => None,
         }
     }

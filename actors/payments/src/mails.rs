@@ -72,8 +72,13 @@ impl Mails {
     }
 
     /// Sends the receipt with its PDF.
-    pub(crate) async fn receipt(&self, context: &EffectContext, payment: PaymentId) -> Outcome<Command> {
-        outcome(self.send_receipt(context, payment).await)
+    pub(crate) async fn receipt(
+        &self,
+        context: &EffectContext,
+        payment: PaymentId,
+        is_void: bool,
+    ) -> Outcome<Command> {
+        outcome(self.send_receipt(context, payment, is_void).await)
     }
 
     /// Sends the notice of a refund with its refund receipt.
@@ -86,10 +91,15 @@ impl Mails {
         outcome(self.send_refund(context, payment, refund).await)
     }
 
-    async fn send_receipt(&self, context: &EffectContext, payment: PaymentId) -> Result<(), MailError> {
+    async fn send_receipt(
+        &self,
+        context: &EffectContext,
+        payment: PaymentId,
+        is_void: bool,
+    ) -> Result<(), MailError> {
         let record = record(context, payment).await?;
         // It was voided since this effect was queued.
-        if record.is_voided() {
+        if record.is_voided() && !is_void {
             return Ok(());
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
@@ -101,15 +111,18 @@ impl Mails {
         let document = document(context, pdf::RECEIPT, issued, &data["brand"]).await?;
         for_mail(locale, &contact, &mut data);
         data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
+        data["void"] = is_void.into();
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
-        let subject = text!(locale, "receipt-title", number = &number, hotel = hotel);
+        let (title, kind) =
+            if is_void { ("receipt-void-title", "void") } else { ("receipt-title", "receipt") };
+        let subject = text!(locale, title, number = &number, hotel = hotel);
         let parts = self.templates.of_mail(locale, &data);
         let message = Message {
             subject: marked(locale, subject, &data),
             text: parts.render("receipt.txt").map_err(not_rendered)?,
             html: parts.render("receipt.html").map_err(not_rendered)?,
             attachments: vec![attachment(GuestFile::Receipt.name(locale, &number), document)],
-            ..self.message(&contact, format!("{payment}.receipt@{}", self.domain))?
+            ..self.message(&contact, format!("{payment}.{kind}@{}", self.domain))?
         };
         self.mailer.send(&message).await.map_err(not_sent)
     }
@@ -133,9 +146,8 @@ impl Mails {
         let mut refund_receipt = None;
         let mut attachments = Vec::new();
         // A mismatched capture has no receipt, so its refund has no refund receipt.
-        if record.receipt.is_some() {
-            // Without a valid refund receipt, the refund is being retried. Another email follows when it
-            // succeeds.
+        if record.has_receipt() {
+            // Without a valid refund receipt, the refund is being retried, or its number waits. Another email follows then.
             let Some(note) = record.valid_refund_receipt(id) else { return Ok(()) };
             let number = state::refund_receipt_number(note.number);
             let note = issued(context, &record, |view, record| {

@@ -2,32 +2,71 @@
 
 use std::collections::BTreeMap;
 
-pub(crate) use domain::DocumentNumber as Number;
-use domain::{HotelId, PaymentId};
+use domain::{DocumentNumber, HotelId, PaymentId};
 use group::{Index, Service, Tree, Turn, View};
 use serde::{Deserialize, Serialize};
 
-/// A hotel's last number, with the [series](Turn::series) of the group that issued it.
+/// The number of a receipt or a refund receipt. See [`DocumentNumber`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Number {
+    pub series: i64,
+    pub position: u64,
+    /// Test documents are counted apart.
+    pub is_test: bool,
+}
+
+protocol::without_text!(Number);
+
+impl Number {
+    const fn in_series(self) -> DocumentNumber {
+        DocumentNumber { series: self.series, position: self.position }
+    }
+
+    pub fn printed(self, prefix: &str) -> String {
+        format!("{}{prefix}-{}", if self.is_test { "TEST-" } else { "" }, self.in_series())
+    }
+
+    pub const fn key(self, hotel: HotelId) -> DocumentKey {
+        (hotel, self.is_test, self.series, self.position)
+    }
+}
+
+/// A hotel's last real and test numbers, each with the series of the state that issued it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastNumber {
     number: Number,
     series: u32,
+    test: (Number, u32),
 }
 
-/// Hotel, series and position → the payment of the document.
-pub(crate) type Documents = Index<(HotelId, i64, u64), PaymentId>;
+impl LastNumber {
+    /// The last real number, or else the last test number.
+    pub fn shown(self) -> Option<Number> {
+        [self.number, self.test.0].into_iter().find(|number| number.position > 0)
+    }
+}
 
-/// Issues a hotel's next number. The caller stores it in the payment.
+pub(crate) type DocumentKey = (HotelId, bool, i64, u64);
+/// The number of a document → its payment.
+pub(crate) type Documents = Index<DocumentKey, PaymentId>;
+
+/// Issues a hotel's next number. The caller stores it in the payment. `gap_series` counts the series that gaps have begun there.
 pub(crate) fn issue<S: Service>(
     turn: &mut Turn<'_, S>,
     last_numbers: &Tree<HotelId, LastNumber>,
     hotel: HotelId,
+    is_test: bool,
+    gap_series: u32,
 ) -> Number {
-    let last = turn.get(last_numbers, &hotel).unwrap_or_default();
-    let series = turn.series();
-    let number = last.number.next(last.series != series, turn.now());
-    turn.put(last_numbers, &hotel, &LastNumber { number, series });
-    number
+    let mut last = turn.get(last_numbers, &hotel).unwrap_or_default();
+    let (number, series) =
+        if is_test { (&mut last.test.0, &mut last.test.1) } else { (&mut last.number, &mut last.series) };
+    let present = turn.series() + gap_series;
+    let next = number.in_series().next(*series != present, turn.now());
+    let next = Number { series: next.series, position: next.position, is_test };
+    (*number, *series) = (next, present);
+    turn.put(last_numbers, &hotel, &last);
+    next
 }
 
 /// Checks that no series has a gap, and returns the violations.
@@ -38,17 +77,19 @@ pub(crate) fn have_no_gap(
     name: &str,
 ) -> Vec<String> {
     let mut found = Vec::new();
-    let mut last: BTreeMap<HotelId, Number> = BTreeMap::new();
-    for ((hotel, series, position), _) in view.all(documents) {
-        let number = Number { series, position };
-        let before = last.insert(hotel, number).unwrap_or_default();
+    let mut last: BTreeMap<(HotelId, bool), DocumentNumber> = BTreeMap::new();
+    for ((hotel, is_test, series, position), _) in view.all(documents) {
+        let number = DocumentNumber { series, position };
+        let before = last.insert((hotel, is_test), number).unwrap_or_default();
         if !number.follows(before) {
             found.push(format!("{hotel}: {name} {number} follows {name} {before}"));
         }
     }
-    for (hotel, LastNumber { number, .. }) in view.all(last_numbers) {
-        if last.get(&hotel) != Some(&number) {
-            found.push(format!("{hotel}: the last {name} should be {number}"));
+    for (hotel, LastNumber { number, test, .. }) in view.all(last_numbers) {
+        for (is_test, number) in [(false, number.in_series()), (true, test.0.in_series())] {
+            if last.get(&(hotel, is_test)).copied().unwrap_or_default() != number {
+                found.push(format!("{hotel}: the last {name} should be {number}"));
+            }
         }
     }
     found

@@ -49,6 +49,13 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
                 .filter_map(|((_, id), ())| view.get(&PAYMENTS, &id));
             records.map(|record| with_guest(view, &record)).collect::<Vec<_>>().into()
         }
+        Query::GetLastReceipt(request) => {
+            if !contracts::staff_may(caller, request.hotel, contracts::scope::RESERVATIONS_READ) {
+                return Err(Refusal::NotYourHotel);
+            }
+            let last = view.get(&crate::state::LAST_RECEIPT, &request.hotel).unwrap_or_default();
+            last.shown().map(crate::state::receipt_number).into()
+        }
         Query::GetBankMode(_) => view.get(&BANK, &0).into(),
         Query::GetRefundReceipt(request) => get_refund_receipt(view, caller, &request)?.into(),
         Query::GetReconciledUntil(_) => {
@@ -114,7 +121,12 @@ fn get_refund_receipt(
     caller: &Principal,
     request: &GetRefundReceipt,
 ) -> Result<Receipt, Refusal> {
-    refund_receipt::refund_receipt(view, &with_documents(view, caller, request.payment)?, &request.number)
+    let record = with_documents(view, caller, request.payment)?;
+    let shown = record.clone().shown_to(caller);
+    let mut receipt = refund_receipt::refund_receipt(view, &shown, &request.number)?;
+    // The stored text has staff's reason.
+    receipt.text.take_if(|_| shown.refunds != record.refunds);
+    Ok(receipt)
 }
 
 /// The payment, if the caller may read its documents.

@@ -66,7 +66,13 @@ impl Record {
             replaced_with: None,
             rooms_at_bank: Vec::new(),
             is_booking_cancelled: false,
+            documents_wait: false,
         }
+    }
+
+    /// Whether it has a receipt, or gets one as soon as numbers are issued again.
+    pub const fn has_receipt(&self) -> bool {
+        self.receipt.is_some() || self.documents_wait
     }
 
     /// The details of a successful payment, for `reservations`. `None` for a mismatched or unmatched capture,

@@ -281,10 +281,11 @@ impl Api {
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let RefundCreate { amount, terms, line_numbers } = new.0;
-        let RefundTerms { reason, beyond_credit, payment_method } = terms;
+        let RefundTerms { reason, beyond_credit, payment_method, allow_overdraft } = terms;
         let method = self.hotel_method(&call, payment, payment_method).await?;
         let request = RequestRefund { payment, amount, reason, method, expect: None };
-        let choice = RefundChoice { beyond_credit, lines: line_numbers, expect };
+        let choice =
+            RefundChoice { beyond_credit, lines: line_numbers, expect, allows_overdraft: allow_overdraft };
         let id = use_cases::payments::refund(&self.client, &call, request, choice).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))

@@ -17,7 +17,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::RecheckRefund(payment, _)
         | Timer::RetryFinding(payment)
         | Timer::ForgetFinding(payment) => payment.slot(),
-        Timer::ReconcileAccount((hotel, _), _) => hotel.slot(),
+        Timer::ReconcileAccount((hotel, _), _) | Timer::IssueReceipts(hotel) => hotel.slot(),
         Timer::CheckOpen(check) => check.reservation.slot(),
         Timer::StillMissing(missing) => missing.payment.slot(),
         // In the same shard as the row of `RECONCILIATION`.
@@ -36,6 +36,7 @@ fn of_effect(effect: &Effect) -> Slot {
         | Effect::FindCharge { payment, .. }
         | Effect::Refund { payment, .. }
         | Effect::MailReceipt { payment }
+        | Effect::MailVoid { payment }
         | Effect::MailRefund { payment, .. }
         | Effect::MailLoss { payment, .. }
         | Effect::RefundAll { payment, .. } => payment.slot(),

@@ -81,19 +81,40 @@ group::trees!(
         "receipts",
         &PAYMENTS.entries(|id, record| {
             let receipt = record.hotel().zip(record.receipt);
-            receipt.map(|(hotel, number)| ((hotel, number.series, number.position), *id))
+            receipt.map(|(hotel, number)| (number.key(hotel), *id))
         }),
     )
+    .version(2)
     .finished();
+
+    /// The payments whose documents wait for their numbers, by hotel and time.
+    pub(crate) const WAITING_RECEIPTS: Index<(HotelId, Timestamp, PaymentId)> = Index::new(
+        101,
+        "waiting receipts",
+        &PAYMENTS.keys(|id, record| {
+            Some((record.hotel().filter(|_| record.documents_wait)?, record.succeeded_at?, *id))
+        }),
+    );
+
+    /// Under key 0: when this shard last ran, from its first pulse on. See [`contracts::gap`].
+    pub(crate) const RAN_AT: Tree<u8, Timestamp> = Tree::new(102, "last run").in_every_shard(Ord::min);
+
+    /// Under key 0: the end of the last gap, unless the disk is known to be the latest.
+    pub(crate) const DOUBTED_UNTIL: Tree<u8, Timestamp> = Tree::new(103, "gap").in_every_shard(Ord::max);
+
+    /// The time and the series of each hotel's last [`ResumeReceipts`](contracts::payments::ResumeReceipts).
+    pub(crate) const RESUMED_RECEIPTS: Tree<HotelId, (Timestamp, u32)> =
+        Tree::new(104, "resumed receipts").by_slot(|hotel| hotel.slot());
     /// Payments by refund receipt number.
     pub(crate) const REFUND_RECEIPTS: Documents = Index::new(
         48,
         "refund receipts",
         &PAYMENTS.entries(|id, record| {
             let notes = record.refund_receipts.iter().filter_map(|note| Some((record.hotel()?, note.number)));
-            notes.map(|(hotel, number)| ((hotel, number.series, number.position), *id)).collect::<Vec<_>>()
+            notes.map(|(hotel, number)| (number.key(hotel), *id)).collect::<Vec<_>>()
         }),
     )
+    .version(2)
     .finished();
 
     /// The texts of a payment's documents as they were issued: under 0 its receipt, and from 1 its refund receipts. They are personal data.
@@ -219,10 +240,10 @@ pub(crate) fn reader_key(id: &str) -> u64 {
 
 /// The receipt number in its printed form.
 pub(crate) fn receipt_number(number: Number) -> String {
-    format!("R-{number}")
+    number.printed("R")
 }
 
 /// The number of a refund receipt in its printed form.
 pub(crate) fn refund_receipt_number(number: Number) -> String {
-    format!("RF-{number}")
+    number.printed("RF")
 }

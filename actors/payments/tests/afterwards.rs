@@ -21,7 +21,7 @@ fn receipt_numbers_have_no_gap() {
             IntentState::Succeeded
         };
         report(&bench, payment, BankReport::Intent(seen(state, 100)));
-        let expect = [Some("R-000001"), None, Some("R-000002"), None, Some("R-000003")]
+        let expect = [Some("TEST-R-000001"), None, Some("TEST-R-000002"), None, Some("TEST-R-000003")]
             [usize::try_from(n - 1).expect("small")];
         assert_eq!(read(&bench, payment).receipt_number.as_deref(), expect);
     }
@@ -322,7 +322,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_refund_receipt() {
     settle(&bench, payment, refund, RefundStatus::Succeeded);
     assert_eq!(receipt(payment), before);
     let Ok(Receipt { number, data_json, .. }) = receipt(payment) else { panic!() };
-    assert_eq!(number, "R-000001");
+    assert_eq!(number, "TEST-R-000001");
     let data: serde_json::Value = serde_json::from_str(&data_json).expect("JSON");
     assert_eq!(data["hotel"]["city"], "Munich");
     assert_eq!(data["hotel"]["country"], "DE");
@@ -337,13 +337,13 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_refund_receipt() {
         let request = GetRefundReceipt { payment, number: number.into() };
         bench.call(who, request)
     };
-    assert_eq!(note(&guest(), payment, "RF-000002"), Err(Refusal::NoSuchRefundReceipt));
-    assert_eq!(note(&guest(), open, "RF-000001"), Err(Refusal::NoSuchRefundReceipt));
-    assert_eq!(note(&stranger(), payment, "RF-000001"), Err(Refusal::NoSuchPayment));
-    let Ok(Receipt { number, data_json, .. }) = note(&guest(), payment, "RF-000001") else { panic!() };
-    assert_eq!(number, "RF-000001");
+    assert_eq!(note(&guest(), payment, "TEST-RF-000002"), Err(Refusal::NoSuchRefundReceipt));
+    assert_eq!(note(&guest(), open, "TEST-RF-000001"), Err(Refusal::NoSuchRefundReceipt));
+    assert_eq!(note(&stranger(), payment, "TEST-RF-000001"), Err(Refusal::NoSuchPayment));
+    let Ok(Receipt { number, data_json, .. }) = note(&guest(), payment, "TEST-RF-000001") else { panic!() };
+    assert_eq!(number, "TEST-RF-000001");
     let data: serde_json::Value = serde_json::from_str(&data_json).expect("JSON");
-    assert_eq!(data["receipt"]["number"], "R-000001");
+    assert_eq!(data["receipt"]["number"], "TEST-R-000001");
     assert_eq!(data["hotel"]["vat_id"], "DE111111111");
     assert_eq!((&data["credit"]["amount"], &data["reverses"]), (&400.into(), &"".into()));
     assert_eq!(data["issued_at"], "2026-11-23T12:01:00Z");
@@ -365,7 +365,7 @@ fn receipts_keep_their_texts_until_an_erasure_that_keeps_no_documents() {
         assert_invariants(&bench);
         let note = |number: &str| bench.call(&admin(), GetRefundReceipt { payment, number: number.into() });
         let receipt = bench.call(&admin(), GetReceipt { payment });
-        [receipt, note("RF-000001"), note("RF-000002")].map(|document| document.unwrap().text)
+        [receipt, note("TEST-RF-000001"), note("TEST-RF-000002")].map(|document| document.unwrap().text)
     };
     let erase = |keeps_documents| {
         let request = ErasePayer {
@@ -416,16 +416,16 @@ fn refund_receipts_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() 
     settle(&bench, one, first, RefundStatus::Succeeded);
     let second = ask(one, Some(667));
     settle(&bench, one, second, RefundStatus::Succeeded);
-    assert_eq!(numbers(one), [numbered("RF-000001", 333, None), numbered("RF-000003", 667, None)]);
-    assert_eq!(numbers(two), [numbered("RF-000002", 500, None)]);
+    assert_eq!(numbers(one), [numbered("TEST-RF-000001", 333, None), numbered("TEST-RF-000003", 667, None)]);
+    assert_eq!(numbers(two), [numbered("TEST-RF-000002", 500, None)]);
     // Days later the guest's bank returns the money: the number stays, and another refund receipt reverses the first one.
     settle(&bench, one, first, RefundStatus::Failed);
-    assert_eq!(numbers(one).last(), Some(&numbered("RF-000004", 333, Some("RF-000001"))));
+    assert_eq!(numbers(one).last(), Some(&numbered("TEST-RF-000004", 333, Some("TEST-RF-000001"))));
     assert_invariants(&bench);
     if read(&bench, one).refunds.iter().all(|refund| refund.status != RefundStatus::Pending) {
         let again = ask(one, Some(333));
         settle(&bench, one, again, RefundStatus::Succeeded);
-        assert_eq!(numbers(one).last(), Some(&numbered("RF-000005", 333, None)));
+        assert_eq!(numbers(one).last(), Some(&numbered("TEST-RF-000005", 333, None)));
     }
     assert_invariants(&bench);
 }

@@ -159,7 +159,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let (status, payment) = served.pay(reservation, "pm_card_visa", None).await;
     assert_eq!((status, &payment["status"]), (201, &json!("succeeded")), "{payment}");
     assert_eq!((&payment["amount"], &payment["currency"]), (&json!(10_700), &json!("EUR")));
-    assert_eq!((&payment["receipt_number"], &payment["test"]), (&json!("R-000001"), &json!(true)));
+    assert_eq!((&payment["receipt_number"], &payment["test"]), (&json!("TEST-R-000001"), &json!(true)));
     let path = format!("/v1/payments/{}", payment["id"].as_str().expect("an id"));
 
     let (status, again) = served.send(&guest(), "GET", &path, None, None).await;
@@ -182,7 +182,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let (status, receipt) = served.send(&guest(), "GET", &format!("{path}/receipt.pdf"), None, None).await;
     let receipt = receipt.as_str().expect("a file").to_owned();
     assert!(
-        status == 200 && receipt.starts_with("%PDF receipt") && receipt.contains("R-000001"),
+        status == 200 && receipt.starts_with("%PDF receipt") && receipt.contains("TEST-R-000001"),
         "{receipt}"
     );
     assert!(!receipt.contains("auberge.example/r/"), "{receipt}");
@@ -246,24 +246,24 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let (status, listed) = served.send(&guest(), "GET", &notes, None, None).await;
     assert_eq!((status, listed["items"].as_array().map(Vec::len)), (200, Some(1)), "{listed}");
     let note = &listed["items"][0];
-    assert_eq!((&note["number"], &note["refund_id"]), (&json!("RF-000001"), &refund["id"]));
+    assert_eq!((&note["number"], &note["refund_id"]), (&json!("TEST-RF-000001"), &refund["id"]));
     assert_eq!((&note["amount"], &payment["refund_receipts"]), (&refund["amount"], &listed["items"]));
-    let document = format!("{notes}/RF-000001/refund-receipt.pdf");
+    let document = format!("{notes}/TEST-RF-000001/refund-receipt.pdf");
     let (status, text) = served.send(&guest(), "GET", &document, None, None).await;
     let text = text.as_str().expect("a file");
     assert!(status == 200 && text.starts_with("%PDF refund-receipt"), "{text}");
-    assert!(text.contains("R-000001") && text.contains("Noise"), "{text}");
+    assert!(text.contains("TEST-R-000001") && text.contains("Noise"), "{text}");
     for (who, path, expect) in [
         (&stranger(), &document, 404),
         (&stranger(), &notes, 404),
         (&other, &document, 404),
-        (&guest(), &format!("{notes}/RF-000002/refund-receipt.pdf"), 404),
+        (&guest(), &format!("{notes}/TEST-RF-000002/refund-receipt.pdf"), 404),
     ] {
         assert_eq!(served.send(who, "GET", path, None, None).await.0, expect, "{path}");
     }
     let mailed = || {
         let mails = served.world.mails();
-        mails.into_values().find(|mail| mail.contains("refund-receipt-RF-000001.pdf"))
+        mails.into_values().find(|mail| mail.contains("refund-receipt-TEST-RF-000001.pdf"))
     };
     let mut mail = mailed();
     let begun = Instant::now();

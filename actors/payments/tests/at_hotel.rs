@@ -162,7 +162,10 @@ fn a_void_marks_the_receipt_and_moves_no_money() {
         reason: "Wrong button".into(),
         replacement: Some(ReplacingPayment { method, mode, by: "usr_staff".into(), payer: None }),
     };
-    assert_eq!((bench.sent::<Reservations>(), bench.effects()), (vec![voided.into()], vec![]));
+    assert_eq!(
+        (bench.sent::<Reservations>(), bench.effects()),
+        (vec![voided.into()], vec![payments::Effect::MailVoid { payment }])
+    );
     let found = bench.call(&desk, GetPayment { payment }).unwrap();
     assert_eq!((found.status, found.refunded, found.refund_receipts), (PaymentStatus::Voided, 0, vec![]));
     let booker = protocol::Principal { subject: "cli_partner".into(), ..guest() };

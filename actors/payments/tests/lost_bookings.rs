@@ -123,7 +123,7 @@ fn no_number_is_given_to_two_documents_however_often_a_state_is_set_back() {
     for (minute, kept) in [(1, 1), (2, 1), (3, 0)] {
         let bench = bench();
         for n in 0..kept {
-            assert_eq!(documents(&bench, n), ["R-000001", "RF-000001"]);
+            assert_eq!(documents(&bench, n), ["TEST-R-000001", "TEST-RF-000001"]);
         }
         bench.set_now(Timestamp(1_811_842_200_000).plus_secs(60 * minute));
         bench.begin_generation();
@@ -201,6 +201,6 @@ fn the_booking_that_replaces_a_lost_one_gets_its_payment_with_a_receipt() {
     assert_eq!((sent.payment.reservation, sent.payment.left()), (reservation(2), 100));
     reconciled(&bench, LOST, FindingOutcome::Confirmed);
     let found = bench.call(&admin(), GetPayment { payment: LOST }).expect("the payment");
-    assert_eq!((found.receipt_number.as_deref(), findings(&bench, true)), (Some("R-000001"), vec![]));
+    assert_eq!((found.receipt_number.as_deref(), findings(&bench, true)), (Some("TEST-R-000001"), vec![]));
     assert_invariants(&bench);
 }

@@ -52,7 +52,7 @@ fn a_charged_payment_that_was_lost_is_entered_again() {
         let found = bench.call(&admin(), GetPayment { payment: LOST }).expect("the payment");
         assert_eq!(
             (found.status, found.receipt_number.as_deref()),
-            (PaymentStatus::Succeeded, Some("R-000001"))
+            (PaymentStatus::Succeeded, Some("TEST-R-000001"))
         );
         assert_eq!(found.created_at, request.created_at);
     }

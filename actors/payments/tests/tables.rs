@@ -37,7 +37,10 @@ fn a_payment_is_recorded_then_confirmed_then_receipted() {
     assert_eq!(bench.sent::<Reservations>(), [command]);
     assert_eq!(bench.effects(), [Effect::MailReceipt { payment }]);
     let found = read(&bench, payment);
-    assert_eq!((found.status, found.receipt_number.as_deref()), (PaymentStatus::Succeeded, Some("R-000001")));
+    assert_eq!(
+        (found.status, found.receipt_number.as_deref()),
+        (PaymentStatus::Succeeded, Some("TEST-R-000001"))
+    );
     assert_eq!((found.test, found.method.as_deref()), (Some(true), Some("Visa •••• 4242")));
 
     // A repeated report changes nothing.

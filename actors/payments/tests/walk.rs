@@ -75,6 +75,7 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
             (payment, BankReport::Refund { refund, status: status? })
         }
         Effect::MailReceipt { .. }
+        | Effect::MailVoid { .. }
         | Effect::MailRefund { .. }
         | Effect::MailLoss { .. }
         | Effect::WriteRecoveryRecord { .. }

@@ -75,7 +75,8 @@
 //! language?    as above
 //! hotel        { name }
 //! last_arrival the last date whose arrivals are listed
-//! lists        [ { title, stays: [ { room, guest_name, phone, check_in, check_out, guests, number, balance, guest_pays? } ] } ]
+//! lists        [ { title, stays: [ { room, guest_name, phone, check_in, check_out, guests, number, balance, guest_pays?,
+//!                                  card_charge?: { amount, currency, date } } ] } ]
 //!                                                         balance, guest_pays: { amount, currency }, of the whole booking
 //! rooms        [ { number, room_type, occupancy, condition } ]   in words
 //! time_zone, issued_at

@@ -123,6 +123,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::SetRouting(request) => crate::booking::dues::payers::set_routing(turn, &request)?.into(),
         Command::SplitLine(request) => crate::booking::dues::payers::split_line(turn, &request)?.into(),
         Command::Reinstate(request) => crate::booking::reinstate::reinstate(turn, &request)?.into(),
+        Command::ReinstateRoom(request) => crate::booking::reinstate::reinstate_room(turn, &request)?.into(),
         Command::WriteOff(request) => crate::booking::dues::write_off::write_off(turn, &request)?.into(),
         Command::PrepareRefund(request) => {
             crate::booking::dues::goodwill::prepare_refund(turn, &request)?.into()
@@ -168,7 +169,9 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::UpdateCompany(request) => companies::edit::update(turn, request)?.into(),
         Command::SetCompany(request) => crate::booking::dues::company::set_company(turn, &request)?.into(),
         Command::InvoiceCompany(request) => crate::invoices::account::invoice_company(turn, &request)?.into(),
-        Command::RecordCompanyPayment(request) => companies::payments::record(turn, request)?.into(),
+        Command::RecordCompanyPayment(request) => {
+            crate::invoices::account::record_payment(turn, request)?.into()
+        }
         Command::ReverseCompanyPayment(request) => settlements::reverse(turn, &request)?.into(),
         Command::SettleBookings(request) => settlements::settle(turn, request)?.into(),
         Command::WriteOffCompanyItem(request) => companies::write_offs::write_off(turn, &request)?.into(),
@@ -178,6 +181,10 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RecordSale(request) => sales::till::record(turn, request)?.into(),
         Command::ReverseSale(request) => sales::till::reverse(turn, &request)?.into(),
         Command::ReportLoss(request) => crate::lost_period::report(turn, request.period).into(),
+        Command::StopHotelMails(request) => crate::hotel::put::stop_mails(turn, &request).into(),
+        Command::Pulse(request) => crate::lost_period::pulse(turn, request).into(),
+        Command::AwaitNumbers(request) => crate::lost_period::await_numbers(turn, request).into(),
+        Command::ReportMissingData(request) => crate::lost_period::report_missing(turn, &request)?.into(),
         Command::ReviewSurge(request) => crate::booking::sale::surge::review(turn, &request)?.into(),
         Command::CloseLostPeriod(request) => crate::lost_period::close(turn, &request)?.into(),
         Command::KeepReply(request) => request.json.into(),

@@ -57,7 +57,7 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
         release_guests(turn, &reservation, bank, now);
         reservation.origin.is_discarded = true;
         if holds_rooms(&reservation) {
-            cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now);
+            cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now, false);
         } else {
             save(turn, reservation, now);
         }

@@ -306,6 +306,17 @@ group::trees!(
         }),
     );
 
+    /// The reservations whose guests have the text on keys, and have cancelled or postponed that stay: by its last day, with the time of the mail.
+    pub(crate) const EXPOSED_KEYS: Index<(HotelId, Date, ReservationId), Timestamp> = Index::new(
+        162,
+        "exposed keys",
+        &RESERVATIONS.entries(|id, found| {
+            let (at, until) = found.correspondence.keys_known?;
+            let is_off = found.status() == Status::Cancelled || found.dates().check_in() >= until;
+            (is_off && !found.origin.is_discarded).then_some(((found.hotel, until, *id), at))
+        }),
+    );
+
     /// The reservations of a hotel that have a payment with an open dispute.
     pub(crate) const DISPUTED: Index<(HotelId, ReservationId)> = Index::new(
         205,

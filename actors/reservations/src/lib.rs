@@ -58,8 +58,10 @@ mod invoices;
 mod lost_period;
 mod mail_limits;
 mod mails;
+mod migrations;
 mod money_log;
 mod query;
+mod relaxed;
 mod reports;
 mod room_state;
 mod rooms;
@@ -206,6 +208,8 @@ impl Service for Reservations {
     type Timer = Timer;
     type Note = contracts::search::TakenRooms;
 
+    const RULES: u32 = 2;
+    const MIGRATIONS: &[group::Migration] = migrations::ALL;
     const TIME_ZONES: bool = true;
     const NEEDS_CERTAIN_TIME: bool = true;
     const TREES: &[&[group::Declaration]] =
@@ -216,6 +220,7 @@ impl Service for Reservations {
     }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
+        lost_period::notice_gap(turn);
         let mut reply = apply::dispatch(turn, command)?;
         booking::partner::limit_reply(turn.caller(), &mut reply);
         Ok(reply)
@@ -227,12 +232,14 @@ impl Service for Reservations {
             Refusal::TooManyHolds { .. }
                 | Refusal::AddressLimitReached { .. }
                 | Refusal::SalesPaused
+                | Refusal::NumbersInDoubt
                 | Refusal::MailLimitReached { .. }
                 | Refusal::Enquiry(contracts::reservations::EnquiryRefusal::TooMany)
         )
     }
 
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+        lost_period::notice_gap(turn);
         match timer {
             Timer::ExpireHold(id) | Timer::ExpireOption(id) => booking::expire::expire(turn, id),
             Timer::ForgetHold(id, until) => booking::sale::hold_limits::forget(turn, id, until),
@@ -256,6 +263,7 @@ impl Service for Reservations {
             Timer::AnnounceMoves(reservation, date) => events::stays::announce_moves(turn, reservation, date),
             Timer::MailConfirmation(id) => booking::lost_booking::mail_confirmation(turn, id),
             Timer::EndLostPeriod => lost_period::end(turn),
+            Timer::CloseQuietGaps(after) => lost_period::close_quiet_gaps(turn, after),
             Timer::FollowBank(after) => books::restart::follow_bank(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::CutOffBlock(block) => blocks::edit::cut_off(turn, block),
@@ -266,6 +274,7 @@ impl Service for Reservations {
     }
 
     fn catch_up(&self, turn: &mut Turn<'_, Self>, lost: protocol::LostPeriod) {
+        lost_period::notice_gap(turn);
         lost_period::catch_up(turn, lost);
     }
 

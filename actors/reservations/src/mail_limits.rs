@@ -8,13 +8,14 @@
 use std::collections::BTreeMap;
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
-use contracts::reservations::Refusal;
+use contracts::reservations::{Invoice, Refusal, Reservation, Source};
 use contracts::role_at;
 use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, HotelId};
 use group::Turn;
-use protocol::{Timestamp, codec};
+use protocol::{Personal, Timestamp, codec};
 
+use crate::hotel::mailed_texts::can_direct;
 use crate::state::{HOTELS, MAILED, Mailed};
 use crate::{Reservations, clock};
 
@@ -22,6 +23,8 @@ use crate::{Reservations, clock};
 const WINDOW_SECS: i64 = 24 * 3600;
 /// A person who writes to more recipients needs a recent sign-in, and each further one is logged.
 const UNLOGGED_RECIPIENTS_MAX: usize = 20;
+/// A name with more words may be a message.
+const NAME_WORDS_MAX: usize = 5;
 /// The most rooms that raise a limit. Managers can enter any number of them.
 const COUNTED_ROOMS_MAX: usize = 1_000;
 
@@ -32,15 +35,50 @@ pub(crate) enum Wording {
     Own,
     /// One of our templates, such as a confirmation, at an address that a person of staff can choose.
     Template,
+    /// A template with a text that such a person may have typed. It counts as their own.
+    Filled,
 }
 
 impl Wording {
+    /// That of a mail about a reservation. A plain name says nothing, and the request of a guest who has booked online is their own.
+    pub fn of_booking(reservation: &Reservation) -> Self {
+        let booker = &reservation.booker;
+        let is_message = |name: &String| {
+            can_direct(name)
+                || name.split(domain::text::is_space).count() > NAME_WORDS_MAX
+                || name.contains(|one: char| one.is_ascii_digit())
+        };
+        let mut names =
+            reservation.stays.iter().filter_map(|stay| stay.guest_name.as_ref()).chain([&booker.guest.name]);
+        let is_from_desk = matches!(reservation.origin.source, Source::FrontDesk | Source::Import { .. });
+        let has_request = booker.requests.as_ref().is_some_and(|text| is_from_desk || can_direct(text));
+        let has_buyer = booker
+            .details
+            .invoice
+            .as_ref()
+            .is_some_and(|buyer| can_direct(&buyer.name) || buyer.address.lines().any(can_direct));
+        if has_request || has_buyer || names.any(is_message) { Self::Filled } else { Self::Template }
+    }
+
+    /// That of a mail with an invoice, whose buyer and charges are typed.
+    pub fn of_invoice(invoice: &Invoice) -> Self {
+        let mut invoice = invoice.clone();
+        let vat_id = invoice.buyer().and_then(|buyer| buyer.vat_id.clone());
+        let mut texts = invoice.recipient.texts();
+        texts.extend(invoice.content.lines.texts());
+        if texts.iter().any(|text| Some(text) != vat_id.as_ref() && can_direct(text)) {
+            Self::Filled
+        } else {
+            Self::Template
+        }
+    }
+
     /// The most recipients of one person, and of the hotel.
     fn recipients_max(self, hotel: &Hotel) -> (usize, usize) {
         let rooms = hotel.room_types.iter().filter(|one| one.active).map(|one| one.rooms as usize);
         let rooms = rooms.sum::<usize>().min(COUNTED_ROOMS_MAX);
         match self {
-            Self::Own => (100, 100 + 2 * rooms),
+            Self::Own | Self::Filled => (100, 100 + 2 * rooms),
             Self::Template => (300 + 3 * rooms, 600 + 6 * rooms),
         }
     }
@@ -56,9 +94,10 @@ pub(crate) fn count(
     let subject = turn.caller().effective_subject();
     let is_person = subject.starts_with("usr_");
     // The confirmations of guests and of integrations are not staff's mail.
-    if role_at(turn.caller(), id).is_none() || (wording == Wording::Template && !is_person) {
+    if role_at(turn.caller(), id).is_none() || (wording != Wording::Own && !is_person) {
         return Ok(());
     }
+    let wording = if wording == Wording::Filled { Wording::Own } else { wording };
     let Some(hotel) = turn.get(&HOTELS, &id).map(|row| row.hotel) else { return Ok(()) };
     let hash = |text: &str| codec::hash128(&[&id.0.to_be_bytes(), text.as_bytes()]) as u64;
     let sender = hash(subject);
@@ -108,8 +147,13 @@ pub(crate) fn count(
 }
 
 /// Whether a mail from a template may go. The action that causes it succeeds either way.
-pub(crate) fn admits(turn: &mut Turn<'_, Reservations>, hotel: HotelId, email: Option<&str>) -> bool {
-    email.is_none_or(|email| count(turn, hotel, Wording::Template, email).is_ok())
+pub(crate) fn admits(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    wording: Wording,
+    email: Option<&str>,
+) -> bool {
+    email.is_none_or(|email| count(turn, hotel, wording, email).is_ok())
 }
 
 /// The time of the latest mail to each recipient. `mails` has the oldest first.

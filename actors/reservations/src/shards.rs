@@ -43,6 +43,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::WatchEnquiries(hotel)
         | Timer::CloseDay(hotel)
         | Timer::FollowBank(hotel)
+        | Timer::CloseQuietGaps(hotel)
         | Timer::ExpireRegister(hotel) => hotel.slot(),
         Timer::CutOffBlock(block) => block.slot(),
         Timer::ForgetHold(id, _) => id.slot(),
@@ -74,6 +75,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         | Reply::NoteIndex(_)
         | Reply::Kept(_)
         | Reply::Amount(_)
+        | Reply::PreparedRefund(_)
         | Reply::PaymentOpening(_)
         | Reply::Imported(_)
         | Reply::TestClock(_)

@@ -48,7 +48,8 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
         return Err(Refusal::Message(MessageRefusal::TooMany));
     }
     let is_plain_invoice = message.subject.is_empty() && message.text.is_empty();
-    let wording = if is_plain_invoice { Wording::Template } else { Wording::Own };
+    let plain = invoice.filter(|_| is_plain_invoice).and_then(|id| turn.get(&INVOICES, &id));
+    let wording = plain.as_ref().map_or(Wording::Own, Wording::of_invoice);
     mail_limits::count(turn, reservation.hotel, wording, message.to.as_deref().unwrap_or_default())?;
     // No refusals below this line.
     reservation.correspondence.has_unsent_mail = false;

@@ -460,6 +460,9 @@ pub(crate) struct LastInvoice {
     pub hash: [u8; 32],
     pub real: Option<LastNumber>,
     pub test: Option<LastNumber>,
+    /// The same for plain bills.
+    pub real_bill: Option<LastNumber>,
+    pub test_bill: Option<LastNumber>,
 }
 
 /// See [`LastInvoice`].
@@ -603,6 +606,8 @@ pub(crate) struct HotelRow {
     pub version: u32,
     pub updated_at: Timestamp,
     pub hotel: Hotel,
+    /// When a text on keys was last replaced or removed.
+    pub keys_changed_at: Timestamp,
 }
 
 impl From<HotelRow> for ManagedHotel {
@@ -696,6 +701,8 @@ pub enum Timer {
     AnnounceMoves(ReservationId, Date),
     /// A booking that replaces a lost one has had time to get its payments, so its confirmation can show them.
     MailConfirmation(ReservationId),
+    /// The disk is known to be the latest: closes the gaps of the next hotels after this id that have had no guests.
+    CloseQuietGaps(HotelId),
 }
 
 /// See [`TAX_CHANGES`].

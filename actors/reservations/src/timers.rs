@@ -20,6 +20,7 @@ pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i
         | Timer::CloseDemoHotels(_)
         | Timer::CreditInvoices(_)
         | Timer::EndLostPeriod
+        | Timer::CloseQuietGaps(_)
         | Timer::Reindex(_)
         | Timer::Retax(..)
         | Timer::AskPortals(..)

@@ -55,7 +55,16 @@ fn managers_see_who_has_given_what_away() {
     let other = Principal { subject: "usr_other".into(), ..clerk() };
     for (kind, amount) in [(CashKind::CashIn, 50_000), (CashKind::Payout, 40_000)] {
         bench
-            .call(&other, RecordCash { hotel: booked.hotel, kind, amount, reason: Some("Rolls".into()) })
+            .call(
+                &other,
+                RecordCash {
+                    hotel: booked.hotel,
+                    kind,
+                    amount,
+                    reason: Some("Rolls".into()),
+                    allows_overdraft: false,
+                },
+            )
             .unwrap();
     }
     check(&bench);

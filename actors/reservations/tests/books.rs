@@ -264,7 +264,9 @@ fn a_cancellation_leaves_its_fee_and_its_refund_and_no_night() {
     wait_until(&bench, "11-24T12:00");
     cancel(&bench, &clerk(), free).unwrap();
     let penalty = Some(Money::new(4_280, hotel().currency));
-    bench.call(&clerk(), Cancel { reservation: paid.id, expect: None, penalty }).unwrap();
+    bench
+        .call(&clerk(), Cancel { reservation: paid.id, expect: None, penalty, refunds_at_day_end: false })
+        .unwrap();
     report_refunds(&bench, &paid, paid.id.0, refunded(6_420));
     wait_until(&bench, "11-30T12:00");
     assert_journal(

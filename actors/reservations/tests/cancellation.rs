@@ -27,7 +27,7 @@ fn cancel_for(
     reservation: ReservationId,
     penalty: Option<Money>,
 ) -> Result<Reservation, Refusal> {
-    bench.call(caller, Cancel { reservation, expect: None, penalty })
+    bench.call(caller, Cancel { reservation, expect: None, penalty, refunds_at_day_end: false })
 }
 
 fn euros(amount: i64) -> Option<Money> {

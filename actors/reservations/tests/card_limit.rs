@@ -123,7 +123,12 @@ fn a_fee_is_charged_as_far_as_the_agreed_policy_sets_it() {
             change(&bench, &staff(hotel().id), &booked, nights(DAY, length), 1).unwrap();
         }
         go_to(&bench, time);
-        let request = Cancel { reservation: booked.id, expect: None, penalty: Some(euros(fee)) };
+        let request = Cancel {
+            reservation: booked.id,
+            expect: None,
+            penalty: Some(euros(fee)),
+            refunds_at_day_end: false,
+        };
         bench.call(&receptionist(), request).unwrap();
         if of_policy > 0 {
             succeed(&bench, &booked, of_policy);

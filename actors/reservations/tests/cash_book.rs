@@ -24,7 +24,10 @@ fn with_role(role: HotelRole) -> Principal {
 
 fn enter(bench: &ReservationBench, kind: CashKind, amount: i64, reason: &str) -> Result<CashEntry, Refusal> {
     let reason = Some(reason.to_owned()).filter(|reason| !reason.is_empty());
-    bench.call(&with_role(HotelRole::Receptionist), RecordCash { hotel: hotel().id, kind, amount, reason })
+    bench.call(
+        &with_role(HotelRole::Receptionist),
+        RecordCash { hotel: hotel().id, kind, amount, reason, allows_overdraft: false },
+    )
 }
 
 fn reverse(bench: &ReservationBench, entry: u32) -> Result<CashEntry, Refusal> {
@@ -283,10 +286,20 @@ fn cash_that_leaves_the_drawer_needs_a_recent_sign_in_and_is_logged() {
         bench
     };
     for (kind, amount, is_sensitive, expected) in table {
-        let request = RecordCash { hotel: hotel().id, kind, amount, reason: Some("Stamps".to_owned()) };
-        assert_eq!(filled().needs_recent_sign_in(&clerk(), request), is_sensitive, "{kind:?} {amount}");
+        let request = RecordCash {
+            hotel: hotel().id,
+            kind,
+            amount,
+            reason: Some("Stamps".to_owned()),
+            allows_overdraft: true,
+        };
+        assert_eq!(
+            filled().needs_recent_sign_in(&clerk(), request.clone()),
+            is_sensitive,
+            "{kind:?} {amount}"
+        );
         let bench = filled();
-        enter(&bench, kind, amount, "Stamps").unwrap();
+        bench.call(&clerk(), request).unwrap();
         let logged = bench.sent::<Events>().into_iter().find_map(|command| match command {
             Command::RecordSecurityEntry(entry) => Some((entry.kind, entry.money()?.amount)),
             _ => None,

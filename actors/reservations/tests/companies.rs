@@ -226,7 +226,9 @@ fn the_guest_is_asked_for_nothing_that_the_company_pays() {
         (Status::Confirmed, 0, None)
     );
     let penalty = Some(Money::new(5_000, booked.currency));
-    let cancelled = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty }).unwrap();
+    let cancelled = bench
+        .call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty, refunds_at_day_end: false })
+        .unwrap();
     assert_eq!((cancelled.totals().due, account(&bench, &company).uninvoiced_total), (0, 5_000));
     let for_the_day = BookForGuest { is_day_use: true, ..booking(&bench, Some(company.id), DAY, 1) };
     assert_eq!(bench.call(&clerk(), for_the_day).unwrap().totals().due, 0);

@@ -96,7 +96,6 @@ fn one_invoice_has_the_charges_until_a_date_that_are_on_no_other() {
     assert_eq!((again.total, again.sequence), (42_800, content.sequence + 2));
 
     cancel(&bench, &clerk(), first.id).unwrap();
-    assert_eq!(invoice(&bench, &company, END), Err(CompanyRefusal::OnlyReversals.into()));
     book(&bench, &company, "2026-12-28", 3);
     assert_eq!(invoice(&bench, &company, END).unwrap().invoice.content.total, 10_700);
     check(&bench);

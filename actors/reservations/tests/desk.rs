@@ -139,7 +139,10 @@ fn an_unpaid_booking_owes_the_fee_of_its_policy() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "ada@example.org").unwrap();
     let fee = Some(Money::new(21_001, booked.currency));
-    let refused = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty: fee });
+    let refused = bench.call(
+        &clerk(),
+        Cancel { reservation: booked.id, expect: None, penalty: fee, refunds_at_day_end: false },
+    );
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 21_000 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
     let gone = bench.call(&clerk(), NoShow::all(booked.id)).unwrap();
@@ -333,6 +336,8 @@ fn each_role_does_its_own_work() {
         assert_eq!(listed.len(), 1, "{role:?}");
     }
     let receptionist = with(HotelRole::Receptionist);
-    let cancelled = bench.call(&receptionist, Cancel { reservation, expect: None, penalty: None }).unwrap();
+    let cancelled = bench
+        .call(&receptionist, Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false })
+        .unwrap();
     assert_eq!(cancelled.cancelled_by(), Some(CancelledBy::Hotel));
 }

@@ -95,7 +95,10 @@ fn a_refund_names_only_standing_charges_and_does_not_exceed_them() {
     ] {
         let (bench, paid) = booked(plain(), 2);
         let request = PrepareRefund { amount, lines, ..refund_of(&paid, 0, 0, None) };
-        assert_eq!(bench.call(&clerk(), request), expected.map_err(Refusal::Invalid));
+        assert_eq!(
+            bench.call(&clerk(), request).map(|prepared| prepared.amount),
+            expected.map_err(Refusal::Invalid)
+        );
     }
 }
 

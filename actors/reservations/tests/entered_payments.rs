@@ -198,3 +198,13 @@ fn both_sides_agree_after_one_has_lost_a_payment_or_its_void() {
     assert!(bench.sent::<Payments>().contains(&RestoreVoid { payment }.into()));
     assert_eq!(now(&bench, &booked).balance(), 10_500);
 }
+
+#[test]
+fn the_void_of_a_stray_transfer_keeps_the_scheduled_charge() {
+    let (bench, booked) = crate::collection::booked_with(crate::collection::DEPOSIT);
+    let stray = enter(&bench, &booked, 14_700);
+    bench.call(&payments(), voided(&booked, stray, None)).unwrap();
+    bench.sent::<Payments>();
+    crate::collection::go_to(&bench, "2026-12-18T12:00:00Z");
+    crate::collection::charged(&bench, 14_700);
+}

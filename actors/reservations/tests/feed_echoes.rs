@@ -94,3 +94,10 @@ fn a_room_s_feed_shows_a_held_last_room_and_needs_its_key() {
         );
     }
 }
+
+#[test]
+fn the_feed_of_a_room_that_is_off_sale_is_closed() {
+    let (bench, rooms) = with_rooms();
+    change_hotel(&bench, |hotel| hotel.room_types[0].active = false).unwrap();
+    assert!(matches!(busy(&bench, rooms[0], None)[..], [(from, until)] if until - from > 300));
+}

@@ -302,7 +302,8 @@ proptest! {
         for (kind, nth, from, more) in steps {
             let (room, days, expect) = (rooms[nth], (from, from + more), None);
             let portal = || Portal::new(&bench, room, if more % 2 == 0 { "Airbnb" } else { "Vrbo" });
-            let has_room = (days.0..=days.1).all(|nth| taken(&bench, hotel.room_types[0].id, day(nth)) < 2);
+            let count = bench.call(&clerk(), contracts::reservations::GetHotel { hotel: hotel.id }).unwrap().room_types[0].rooms;
+            let has_room = (days.0..=days.1).all(|nth| taken(&bench, hotel.room_types[0].id, day(nth)) < count);
             let room_type = Some(hotel.room_types[from as usize % 2].id);
             match (kind, booked.last()) {
                 (0..3, _) if has_room => booked.push(confirmed(&bench, &client("agency"), stay(days))),

@@ -17,7 +17,7 @@ pub async fn opened() -> TestApi {
     let plans = json!([{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "fee_percent": 40}}]);
     let line = json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
         "latitude": 48.1, "longitude": 11.6, "time_zone": "UTC", "stars": 4, "description": "By the river.",
-        "amenities": ["wifi"], "currency": "EUR", "taxes": [], "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
+        "amenities": ["wifi"], "currency": "EUR", "without_vat": true, "email": "desk@grand.example", "vat_id": "DE123456789", "room_types": [
             {"name": "Double", "sleeps": 2, "rooms": 2, "rate_plans": plans},
             {"name": "Family", "sleeps": 4, "rooms": 1, "rate_plans": plans}]});
     let imported = api.send(&administrator(), "POST", "/v1/hotels/import", Some(line.to_string()), &[]).await;

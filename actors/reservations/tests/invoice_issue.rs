@@ -182,7 +182,12 @@ fn only_a_free_cancellation_credits_an_invoice_of_staff() {
             bench.call(&clerk(), to_company(&booked, None)).unwrap();
         }
         let penalty = Some(Money::new(fee, booked.currency));
-        bench.call(&staff(booked.hotel), Cancel { reservation: booked.id, expect: None, penalty }).unwrap();
+        bench
+            .call(
+                &staff(booked.hotel),
+                Cancel { reservation: booked.id, expect: None, penalty, refunds_at_day_end: false },
+            )
+            .unwrap();
         assert_eq!(has_task(&bench, &booked), is_invoiced);
         bench.advance_secs(86_400);
         assert_eq!((totals(&bench, &booked), has_task(&bench, &booked)), (expected, is_task), "{fee}");

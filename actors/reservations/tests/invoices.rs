@@ -101,6 +101,7 @@ pub fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
         letterhead: "{}".into(),
         expect: None,
         payer: None,
+        as_bill: false,
     }
 }
 

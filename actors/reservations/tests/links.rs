@@ -393,7 +393,7 @@ async fn the_hotels_mail_has_the_guests_contact_and_leads_staff_to_the_booking()
 fn a_cancelled_booking_keeps_its_link() {
     let fixture = Fixture::new();
     let booked = fixture.confirmed(&user("ann"));
-    let request = Cancel { reservation: booked.id, expect: None, penalty: None };
+    let request = Cancel { reservation: booked.id, expect: None, penalty: None, refunds_at_day_end: false };
     assert_eq!(fixture.bench.call(&bearer(booked.id, 1), request).unwrap().status(), Status::Cancelled);
     assert_eq!(fixture.open(booked.id, 1), Ok(1));
 }

@@ -48,6 +48,7 @@ mod folio;
 mod free;
 mod front_desk;
 mod front_desk_api;
+mod gaps;
 mod going_live;
 mod guest_records;
 mod guest_search;

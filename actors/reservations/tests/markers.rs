@@ -190,6 +190,7 @@ fn host(marking: &mut Marking, reservation: ReservationId) {
         is_test: false,
         letterhead: "{}".into(),
         expect: None,
+        as_bill: false,
     };
     marking.send(&clerk(), invoice);
 }
@@ -215,6 +216,7 @@ fn correct(marking: &mut Marking, reservation: ReservationId) {
         beyond_credit: Some(beyond_credit),
         lines: Vec::new(),
         reason: reason(),
+        allows_overdraft: false,
     };
     marking.send(&clerk(), goodwill);
     let in_dashboard = RefundChanged {
@@ -326,9 +328,8 @@ fn erase_all(bench: &ReservationBench, record: GuestId, block: BlockId) {
     assert!(marked_trees(bench).len() > 6);
     erase_person(bench, Some("ann-Quaxley@guest.example"), None);
     erase_person(bench, None, Some(record));
-    // Of the service's own trees, those that an erasure lists as kept: the buyer of the receipts in its reservation, the invoice
-    // and its files, the organiser and the block.
-    assert_eq!(marked_trees(bench).split_off(&32), BTreeSet::from([35, 58, 62, 140, 155]));
+    // Of the service's own trees, those that an erasure lists as kept: the invoice and its files, the organiser and the block.
+    assert_eq!(marked_trees(bench).split_off(&32), BTreeSet::from([58, 62, 140, 155]));
     let hotel = hotel().id;
     let details = BlockDetails {
         name: "Wedding".into(),

@@ -52,7 +52,8 @@ fn days_stay_open_until_a_manager_closes_the_lost_period() {
     assert_eq!(open_day_after(&bench, 0), date("2026-11-23"));
     let found = loss(&bench, hotel).unwrap();
     assert_eq!((found.period, found.days_open_until), (period, Some(period.until.plus_secs(2 * DAY_SECS))));
-    let float = RecordCash { hotel, kind: CashKind::CashIn, amount: 100, reason: None };
+    let float =
+        RecordCash { hotel, kind: CashKind::CashIn, amount: 100, reason: None, allows_overdraft: false };
     assert_eq!(bench.call(&clerk(), float).unwrap().date, date("2026-11-24"), "today's cash is of today");
     check(&bench);
 

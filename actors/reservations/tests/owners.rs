@@ -77,7 +77,10 @@ fn a_change_requires_the_expected_version() {
     assert_eq!(change(Some(2), "Ann", Some("Quiet, please.")).unwrap().version, 2);
     assert_eq!(change(None, "Ann", None).unwrap().booker.requests, None);
     assert_eq!(
-        bench.call(&ann, Cancel { reservation: held.id, expect: Some(2), penalty: None }),
+        bench.call(
+            &ann,
+            Cancel { reservation: held.id, expect: Some(2), penalty: None, refunds_at_day_end: false }
+        ),
         Err(Refusal::Changed)
     );
     cancel(&bench, &ann, held.id).unwrap();

@@ -87,6 +87,7 @@ fn a_partner_reads_an_invoice_only_if_it_has_named_the_buyer() {
             is_test: false,
             letterhead: "{}".into(),
             expect: None,
+            as_bill: false,
         };
         let invoice = bench.call(&clerk(), issue).unwrap().invoice.content.id;
         assert_eq!(bench.call(&partner, GetInvoice { invoice }).map(drop), expected);

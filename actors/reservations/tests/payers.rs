@@ -90,6 +90,7 @@ fn invoice(
         is_test: false,
         letterhead: "{}".into(),
         expect: None,
+        as_bill: false,
     };
     bench.call(&clerk(), request)
 }

@@ -89,7 +89,7 @@ fn credit_that_is_paid_out_in_cash_is_rounded() {
     let by_transfer = PrepareRefund { method: Some(HotelMethod::BankTransfer), ..request.clone() };
     let credit = Money::new(1_003, booked.currency);
     assert_eq!(bench.call(&clerk(), by_transfer), Err(Refusal::BeyondCredit { credit }));
-    assert_eq!(bench.call(&clerk(), request), Ok(1_005));
+    assert_eq!(bench.call(&clerk(), request).map(|prepared| prepared.amount), Ok(1_005));
     report_refunds(&bench, &booked, payment.0, refunded(1_005));
     assert_eq!((rounding(&bench, &booked), now(&bench, &booked).folio.left_to_staff), ((0, -2), 0));
 }
@@ -103,7 +103,7 @@ fn an_unreported_refund_of_another_payment_uses_up_the_credit() {
         others: vec![(other, left)],
         ..refund_of(&now(&bench, &booked), 0, 600, None)
     };
-    assert_eq!(bench.call(&clerk(), request(600)), Ok(600));
+    assert_eq!(bench.call(&clerk(), request(600)).map(|prepared| prepared.amount), Ok(600));
     let credit = Money::new(200, booked.currency);
     assert_eq!(bench.call(&clerk(), request(200)), Err(Refusal::BeyondCredit { credit }));
 }
@@ -118,7 +118,12 @@ fn an_automatic_refund_leaves_out_a_payout_that_staff_is_making() {
         open_payment(&bench, booked.id, 7);
         pay_sum(&bench, &booked, 7, Money::new(30_500, booked.currency));
         let paid = now(&bench, &booked);
-        assert_eq!(bench.call(&clerk(), refund_of(&paid, index, 600, Some(BeyondCredit::DueAgain))), Ok(600));
+        assert_eq!(
+            bench
+                .call(&clerk(), refund_of(&paid, index, 600, Some(BeyondCredit::DueAgain)))
+                .map(|prepared| prepared.amount),
+            Ok(600)
+        );
         if is_reported {
             report_refunds(&bench, &paid, cash.0, refunded(600));
         }

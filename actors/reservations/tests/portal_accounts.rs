@@ -303,8 +303,8 @@ proptest! {
             found = set(&bench, &found, ExternalAmount::Collected, collected).unwrap();
         }
         prop_assert!(!is_asked(&bench));
-        // Credit comes from a former system, or from cash that staff pays out.
-        let credit = found.totals().credit.min(found.folio.paid_elsewhere() - found.folio.collected());
+        // Credit comes from a former system, from goodwill, or from cash that staff pays out.
+let credit = found.totals().credit.min(found.folio.paid_elsewhere() - found.folio.collected() + found.portal_goodwill());
         if credit > 0 {
             let kind = ExternalAmount::PaidBackByTransfer;
             found = set(&bench, &found, kind, found.external_amount(kind).unwrap() + credit).unwrap();

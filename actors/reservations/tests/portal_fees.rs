@@ -136,10 +136,17 @@ fn the_hotel_does_not_owe_the_portal_s_money_when_it_cancels() {
         let (bench, clerk, both) = (open(), staff(hotel().id), [20_000, 18_000]);
         let reservation = applied(&bench, prepaid(1, &both)).id;
         let penalty = Some(Money::new(fee, hotel().currency));
-        let changed = bench.call(&clerk, CancelRoom { reservation, stay: 1, expect: None, penalty }).unwrap();
+        let changed = bench
+            .call(
+                &clerk,
+                CancelRoom { reservation, stay: 1, expect: None, penalty, refunds_at_day_end: false },
+            )
+            .unwrap();
         assert_eq!(money(&changed.reservation), [fee, 18_000 + fee, 0]);
         assert_eq!(applied(&bench, prepaid(2, &both)).folio, changed.reservation.folio);
-        let found = bench.call(&clerk, Cancel { reservation, expect: None, penalty }).unwrap();
+        let found = bench
+            .call(&clerk, Cancel { reservation, expect: None, penalty, refunds_at_day_end: false })
+            .unwrap();
         assert_eq!(money(&found), [2 * fee, 2 * fee, 0]);
         for (message, asks) in [(prepaid(3, &both), true), (prepaid(4, &[]), false)] {
             assert_eq!((&applied(&bench, message).folio, is_asked(&bench)), (&found.folio, asks));

@@ -228,7 +228,13 @@ fn work_at_desk(bench: &ReservationBench, found: &Reservation, step: u8, length:
         2 => drop(cancel(bench, &clerk(), reservation)),
         3 => drop(bench.call(
             &clerk(),
-            CancelRoom { reservation, stay: found.stays[0].number, expect: None, penalty: None },
+            CancelRoom {
+                reservation,
+                stay: found.stays[0].number,
+                expect: None,
+                penalty: None,
+                refunds_at_day_end: false,
+            },
         )),
         4 => {
             let Some(offer) = offers(bench, dates, 1, 1).unwrap_or_default().pop() else { return };

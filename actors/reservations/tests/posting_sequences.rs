@@ -217,8 +217,8 @@ fn act(bench: &ReservationBench, of: &Reservation, Step { kind, amount, pick, pa
             let choice = if kind == 9 { BeyondCredit::Discount } else { BeyondCredit::DueAgain };
             let payment = &of.billing.payments[index];
             let request = refund_of(of, index, amount.min(payment.left()), Some(choice));
-            if let Ok(amount) = bench.call(&clerk(), request) {
-                report_total(bench, of, payment.id, payment.given_back() + amount, 0);
+            if let Ok(prepared) = bench.call(&clerk(), request) {
+                report_total(bench, of, payment.id, payment.given_back() + prepared.amount, 0);
             }
         }
         11 => drop(bench.call(&clerk(), MoveLines { reservation, lines: vec![line], payer, expect })),

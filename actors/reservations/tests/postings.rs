@@ -35,13 +35,14 @@ pub fn refund_of(
         beyond_credit,
         lines: Vec::new(),
         reason: None,
+        allows_overdraft: false,
     }
 }
 
 /// Both steps of a refund by staff. `of` is the present version.
 pub fn refund(bench: &ReservationBench, of: &Reservation, request: PrepareRefund) -> Result<(), Refusal> {
     let payment = *of.billing.payments.iter().find(|payment| payment.id == request.payment).unwrap();
-    let amount = bench.call(&clerk(), request)?;
+    let amount = bench.call(&clerk(), request)?.amount;
     report_refunds(bench, of, payment.id.0, refunded(payment.given_back() + amount));
     Ok(())
 }

@@ -25,7 +25,7 @@ fn whatever_gives_money_back_needs_a_recent_sign_in() {
     let (clerk, ann) = (staff(hotel().id), user("ann"));
     let booked = confirmed(&bench, &ann, nights("2026-11-24", 3));
     let reservation = booked.id;
-    let cancel = |penalty| Cancel { reservation, expect: None, penalty };
+    let cancel = |penalty| Cancel { reservation, expect: None, penalty, refunds_at_day_end: false };
     let discount = PostLine::new(reservation, NewLine::discount(1000, &[]));
     assert!(bench.needs_recent_sign_in(&clerk, cancel(None)));
     assert!(bench.needs_recent_sign_in(&clerk, discount.clone()));
@@ -74,7 +74,10 @@ fn a_write_off_needs_a_recent_sign_in_and_is_logged() {
 fn a_guest_cancels_with_any_sign_in() {
     let (bench, ann) = (open(), user("ann"));
     let reservation = confirmed(&bench, &ann, nights("2026-11-24", 3)).id;
-    assert!(!bench.needs_recent_sign_in(&ann, Cancel { reservation, expect: None, penalty: None }));
+    assert!(!bench.needs_recent_sign_in(
+        &ann,
+        Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false }
+    ));
 }
 
 #[test]
@@ -82,7 +85,8 @@ fn the_desk_gives_no_money_back_without_the_scope_for_refunds() {
     let (bench, ann) = (open(), user("ann"));
     let booked = confirmed(&bench, &ann, nights("2026-11-24", 3));
     let desk = protocol::Principal { scopes: vec![contracts::scope::DESK_WRITE.into()], ..staff(hotel().id) };
-    let cancel = |penalty| Cancel { reservation: booked.id, expect: None, penalty };
+    let cancel =
+        |penalty| Cancel { reservation: booked.id, expect: None, penalty, refunds_at_day_end: false };
     let lacking =
         contracts::reservations::Refusal::MissingScope { scope: contracts::scope::REFUNDS_WRITE.into() };
     assert_eq!(bench.call(&desk, cancel(None)), Err(lacking));
@@ -165,7 +169,10 @@ fn a_debt_that_goes_without_money_is_logged() {
     };
     assert!(!bench.needs_recent_sign_in(&clerk, bill));
     let penalty = Some(Money::zero(second.currency));
-    assert!(!bench.needs_recent_sign_in(&clerk, Cancel { reservation: second.id, expect: None, penalty }));
+    assert!(!bench.needs_recent_sign_in(
+        &clerk,
+        Cancel { reservation: second.id, expect: None, penalty, refunds_at_day_end: false }
+    ));
     let expected = [(SecurityKind::ChargesBilled, 10_700), (SecurityKind::ChargesRemoved, 10_700)];
     assert!(amounts_logged(&bench).ends_with(&expected));
 }

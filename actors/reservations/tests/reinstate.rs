@@ -21,7 +21,9 @@ pub fn reinstate(bench: &ReservationBench, of: &Reservation) -> Result<Reservati
 
 fn cancel_for(bench: &ReservationBench, of: &Reservation, fee: i64) -> Reservation {
     let penalty = Some(Money::new(fee, of.currency));
-    bench.call(&clerk(), Cancel { reservation: of.id, expect: None, penalty }).unwrap()
+    bench
+        .call(&clerk(), Cancel { reservation: of.id, expect: None, penalty, refunds_at_day_end: false })
+        .unwrap()
 }
 
 #[test]

@@ -115,7 +115,13 @@ fn a_sale_is_journalled_with_its_vat_its_liabilities_and_its_rounding() {
 
     let by_card = sell(&bench, HotelMethod::CardTerminal, vec![listed("Cake", None, None)]).unwrap();
     assert_eq!((by_card.number, by_card.paid()), (2, 321));
-    let tips = RecordCash { hotel: hotel().id, kind: CashKind::TipPayout, amount: 200, reason: None };
+    let tips = RecordCash {
+        hotel: hotel().id,
+        kind: CashKind::TipPayout,
+        amount: 200,
+        reason: None,
+        allows_overdraft: false,
+    };
     bench.call(&clerk(), tips).unwrap();
     assert_eq!(balance(&bench, "liabilities:tips"), 0);
     assert_eq!(cash_entries(&bench), [(CashKind::Payment, 5_950), (CashKind::TipPayout, -200)]);

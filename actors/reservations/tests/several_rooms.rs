@@ -52,7 +52,8 @@ pub fn cancel_room(
     of: &Reservation,
     stay: u16,
 ) -> Result<ChangedReservation, Refusal> {
-    let cancel = CancelRoom { reservation: of.id, expect: None, stay, penalty: None };
+    let cancel =
+        CancelRoom { reservation: of.id, expect: None, stay, penalty: None, refunds_at_day_end: false };
     let preview = bench.call(caller, PreviewCancelRoom { cancel: cancel.clone() });
     let done = bench.call(caller, cancel)?;
     if let Ok(preview) = preview {

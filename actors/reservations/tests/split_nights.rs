@@ -122,7 +122,9 @@ fn a_company_pays_its_part_of_the_fee_and_gets_its_share_back_with_the_stay() {
     split(&bench, &found, (1, 8_000), firm).unwrap();
     // A quarter of 214.00, and so of 134.00 and 80.00.
     let penalty = Some(Money::new(5_350, found.currency));
-    let cancelled = bench.call(&clerk(), Cancel { reservation: found.id, expect: None, penalty }).unwrap();
+    let cancelled = bench
+        .call(&clerk(), Cancel { reservation: found.id, expect: None, penalty, refunds_at_day_end: false })
+        .unwrap();
     assert_eq!(
         [Payer::Booker, firm].map(|payer| cancelled.folio.sum_of(payer, FolioItem::is_fee)),
         [3_350, 2_000]

@@ -1,4 +1,4 @@
-//! Stored rows stay readable. `REWRITE_GOLDENS=1` renews the golden rows, which breaks existing stores.
+//! Stored rows stay readable. `REWRITE_GOLDENS=1` renews the golden rows of today, and never those of a release.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -11,7 +11,8 @@ use contracts::reservations::{
 use reservations::Reservations;
 use store::{Batch, Memory, State as _};
 
-const FIXTURE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/state-v1.hex");
+const RELEASED: &str = include_str!("data/state-v1.hex");
+const FIXTURE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/state-v2.hex");
 
 /// A state with something in every tree and every optional field.
 fn scenario() -> ReservationBench {
@@ -83,7 +84,7 @@ fn stored_rows_are_read_and_written_unchanged() {
     }
     let fixture = std::fs::read_to_string(FIXTURE).unwrap();
     let mut batch = Batch::default();
-    for line in fixture.lines() {
+    for line in RELEASED.lines() {
         let (key, value) = line.split_once(' ').unwrap();
         batch.put(bytes(key), bytes(value));
     }

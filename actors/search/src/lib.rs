@@ -90,6 +90,7 @@ impl Service for Search {
     type Note = Note;
 
     const TREES: &[&[group::Declaration]] = &[state::TREES, reviews::TREES];
+    const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)

@@ -136,6 +136,7 @@ impl Service for Users {
     type Note = ();
 
     const TREES: &[&[Declaration]] = &[state::TREES];
+    const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {

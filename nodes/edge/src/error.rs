@@ -146,7 +146,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
                 }
                 Why::TooMuchWork => return ApiError::too_much_work(unavailable.retry_after_secs),
                 Why::TooManyKeys => "Too many idempotency keys of this caller are stored at present.",
-                Why::Replaced => "The request was not processed: another server has replaced this one.",
+                Why::Replaced => "The request was not processed: this server does not have the latest data.",
                 Why::ClockUncertain => {
                     "The request was not processed: the server's clock has to be confirmed first."
                 }

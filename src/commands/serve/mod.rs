@@ -91,6 +91,8 @@ pub async fn run(mut arguments: Arguments) -> anyhow::Result<()> {
 
 async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> anyhow::Result<()> {
     let begun = Instant::now();
+    // A signal during the start takes effect after it, so that the stop is clean.
+    let stop = Stop::listen()?;
     let public_url = settings.public_url();
     if arguments.take_over {
         tokio::task::block_in_place(|| server::take_over::take_over(data))?;
@@ -121,7 +123,6 @@ async fn single_node(arguments: Arguments, data: &Path, settings: Settings) -> a
     // Before the edge reads its files: a restored certificate can arrive just after that.
     let lacked_certificate = lacks_certificate(&server);
     let serving = edge::serve(edge::http_server(&server)?, socket.try_clone()?).await?;
-    let stop = Stop::listen()?;
     let health_checks = HealthChecks::start(&server, None);
     if !server.data.metadata().demo_settled {
         if !arguments.no_demo {

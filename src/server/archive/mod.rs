@@ -34,6 +34,11 @@ const BYTES_PER_SECOND: f64 = (96 << 20) as f64;
 /// it has nothing of the group.
 pub type Behind = BTreeMap<String, Option<Timestamp>>;
 
+/// The point of a backup, or that of the group which is furthest behind.
+pub(crate) fn earliest(point: Timestamp, behind: &Behind) -> Timestamp {
+    behind.values().flatten().copied().fold(point, Timestamp::min)
+}
+
 /// The groups of an archive that are not in its snapshot.
 pub type Omitted = BTreeMap<String, OmittedGroup>;
 
@@ -58,6 +63,14 @@ pub struct Source {
 }
 
 impl Source {
+    /// The time until which the backup has the changes of every group.
+    ///
+    /// # Errors
+    /// When it cannot be read.
+    pub fn complete_until(&self, key: &ClusterKey) -> anyhow::Result<Option<Timestamp>> {
+        self.point.map(|point| Ok(earliest(point, &self.behind(key)?))).transpose()
+    }
+
     /// The groups of which it has an older state than of the others. Blocks.
     ///
     /// # Errors

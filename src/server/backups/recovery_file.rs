@@ -35,6 +35,7 @@ impl RecoveryFile {
     /// # Errors
     /// When the cluster key cannot be read.
     pub fn of(settings: &Settings, data: &Path) -> anyhow::Result<Self> {
+        crate::key_copy::repair(data)?;
         Ok(Self {
             note: NOTE.to_owned(),
             cluster_key: std::fs::read_to_string(data.join("cluster.key"))

@@ -143,6 +143,7 @@ impl Shipper {
 
     /// Takes a cut, and ships the changes up to it.
     pub async fn round(&mut self) -> anyhow::Result<()> {
+        self.require_same_folder()?;
         let audit_every = self.settings.ship_every.0 * AUDIT_ROUNDS;
         // The target may have been emptied, or another disk mounted. No restore would reach changes that continue the tip.
         if let Some(object) = self.tip_object
@@ -158,6 +159,26 @@ impl Shipper {
         if !self.ship(may_begin && self.is_full_due()).await? && may_begin {
             self.ship(true).await?;
         }
+        Ok(())
+    }
+
+    /// Backups into the mount point of a disk that has gone would fill the server's own disk, and be lost with it.
+    fn require_same_folder(&self) -> anyhow::Result<()> {
+        let Some(marker) = self.target.marker().filter(|_| self.settings.are_outside(&self.data.path)) else {
+            return Ok(());
+        };
+        let folder = marker.parent().unwrap_or(&marker);
+        if self.data.metadata().backup_marker.as_ref() != Some(&marker) {
+            std::fs::create_dir_all(folder)?;
+            std::fs::write(&marker, b"")?;
+            return self.data.update_metadata(|metadata| metadata.backup_marker = Some(marker));
+        }
+        let [folder, file] = [folder, &marker].map(|path| local_files::quoted(&path.display().to_string()));
+        ensure!(
+            marker.exists(),
+            "the folder has lost its backups, as when its disk is not mounted. Mount it, or begin anew there with `mkdir -p {folder} && \
+             touch {file}`, as the server's user"
+        );
         Ok(())
     }
 

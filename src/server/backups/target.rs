@@ -104,6 +104,11 @@ impl Target {
         })
     }
 
+    /// The file that shows that a folder is the one to which this node has shipped, and not the mount point beneath it.
+    pub(crate) fn marker(&self) -> Option<std::path::PathBuf> {
+        (!self.address.starts_with("s3://")).then(|| [&self.address, &self.prefix, "in-use"].iter().collect())
+    }
+
     fn path(&self, name: &str) -> Path {
         Path::from(format!("{}/{name}", self.prefix))
     }

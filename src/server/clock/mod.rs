@@ -33,19 +33,22 @@ const ASK_EVERY: Duration = Duration::from_secs(5);
 const RESET_MAX: Duration = Duration::from_secs(30);
 const RETRY: Duration = Duration::from_millis(20);
 
-/// Compares the wall clock with the time of the last run, and asks witnesses if they are far apart. To be called before the stores are
+/// Compares the wall clock with the time of the last run, and with the witnesses. To be called before the stores are
 /// opened.
 ///
 /// # Errors
 /// When the directory cannot be written.
 pub async fn start(data: &Path, settings: &Settings) -> anyhow::Result<()> {
     clock::start(last_run(data), settings.limits.clock_offset_max.0);
+    let servers = witnesses::servers(settings);
     if clock::is_uncertain() {
-        if goes_back(&witnesses::servers(settings)).await {
+        if goes_back(&servers).await {
             confirm_next_start(data)?;
         }
     } else if is_confirmed(data) {
         clock::confirm();
+    } else if !servers.is_empty() {
+        witnesses::ask(&servers).await;
     }
     Ok(())
 }

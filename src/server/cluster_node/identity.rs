@@ -81,6 +81,7 @@ impl Identity {
     /// When there is no key, or the copy would lose a secret.
     pub fn place_key(&self, data: &Path) -> anyhow::Result<()> {
         std::fs::create_dir_all(data).with_context(|| format!("making {}", data.display()))?;
+        crate::key_copy::repair(data)?;
         let stored = data.join("cluster.key");
         let source = self.settings.certificates.as_ref().map(|folder| folder.join("cluster.key"));
         let source = source.filter(|file| file.exists());

@@ -7,7 +7,7 @@ use local_files::Installation;
 use replica::Node;
 
 use super::{Outcome, failed, ok, warning};
-use crate::damage::{DAMAGED, Remedies, root_of};
+use crate::damage::{Remedies, root_of, set_aside};
 use crate::data_dir::{DataDir, groups_of};
 
 /// The groups that are stopped or damaged, as a running node sees them.
@@ -21,8 +21,7 @@ pub(super) fn of_node(node: &Node, data: &DataDir) -> BTreeMap<String, String> {
 }
 
 pub(super) fn examine(bad_groups: &BTreeMap<String, String>, data: &Path) -> Outcome {
-    let kept = [data.join(DAMAGED), root_of(data).join(DAMAGED)];
-    let kept = kept.iter().find(|kept| kept.read_dir().is_ok_and(|mut stores| stores.next().is_some()));
+    let kept = set_aside(data).into_iter().next();
     if !bad_groups.is_empty() {
         let findings: Vec<_> = bad_groups.iter().map(|(group, why)| format!("{group} {why}")).collect();
         let status = || format!("see `{}`", Installation::of(&root_of(data)).command("cluster status"));

@@ -1,7 +1,7 @@
 //! What a running server has left to do after an upgrade.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 use group::engine::RELEASE;
 use replica::Node;
@@ -42,9 +42,14 @@ pub(crate) fn follow_up(server: &Server) -> impl Future<Output = ()> + use<> {
 }
 
 fn expire(data: &DataDir, kept_for: Duration) -> anyhow::Result<()> {
+    if protocol::clock::is_uncertain() {
+        return Ok(());
+    }
+    // Not the machine's clock, which a witness or the other nodes may have contradicted.
+    let now = UNIX_EPOCH + Duration::from_millis(protocol::Timestamp::wall_clock().millis().unsigned_abs());
     for file in std::fs::read_dir(data.path.join(FOLDER)).into_iter().flatten() {
         let file = file?;
-        if file.metadata()?.modified()?.elapsed().is_ok_and(|age| age > kept_for) {
+        if now.duration_since(file.metadata()?.modified()?).is_ok_and(|age| age > kept_for) {
             if file.file_name() == BEFORE {
                 data.update_metadata(|metadata| {
                     metadata.upgrade.iter_mut().for_each(|record| record.backup = None);

@@ -51,6 +51,25 @@ mod with_tools {
         server.assert_invariants().await;
     }
 
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_bank_corrects_a_start_that_is_hours_ahead() {
+        let (clock, bank) = (WallClock::right(), crate::faults::shared_bank::SharedBank::open().await);
+        let mut server = bank.server().variables(clock.variables()).open().await;
+        let held = hold(&server, 20).await;
+        server.stop();
+        let before = server.data.join("upgrade/before.backup");
+        std::fs::create_dir(before.parent().unwrap()).unwrap();
+        std::fs::write(&before, "").unwrap();
+        for ahead in ["+20h", "+20d"] {
+            clock.shift(ahead);
+            server.start().await;
+            hold(&server, 21).await;
+            assert_eq!(server.admin().await.reservation(&held).await["status"], "held", "{ahead}");
+            server.stop();
+        }
+        assert!(before.exists(), "a wrong clock has deleted the way back from an upgrade");
+    }
+
     #[tokio::test]
     async fn a_hotel_that_was_off_or_paused_goes_on_once_its_clock_is_confirmed() {
         let clock = WallClock::right();

@@ -67,6 +67,18 @@ async fn an_old_disk_issues_no_number_twice_and_does_not_hide_the_newer_backups(
     put_back(&mut server, &image);
     server.start().await;
     assert_ne!(invoice(&server, &early).await, lost_number, "an invoice number was issued twice");
+    let partner = server.booker().await;
+    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+    let body = json!({"offer": offer, "guest": {"name": "B", "email": "b@guest.example"}});
+    // After the bank has been read, nothing else keeps it from selling.
+    let audit = format!("/v1/hotels/{}/night-audit", server.hotel_id("river").await);
+    eventually("the end of the pause", || async {
+        let lost = server.admin().await.get(&audit).await.json()["lost_period"].take();
+        (lost["sales_paused"] == false).then_some(())
+    })
+    .await;
+    let refused = partner.post("/v1/reservations", &body).await.problem(503, "unavailable");
+    assert!(refused.to_string().contains("latest data"), "{refused}");
     let status = failing(&server, "history").await;
     assert!(status.contains("gone back in time") && status.contains("restore --in-place"), "{status}");
     let (target, key) = (folder.path().to_str().unwrap(), server.data.join("cluster.key"));
@@ -104,8 +116,7 @@ async fn an_unmounted_target_is_no_answer_and_its_history_is_noticed_when_it_ret
     put_back(&mut server, &image);
     swap();
     server.start().await;
-    eventually("no answer", || async { server.log().contains("is not mounted").then_some(()) }).await;
-    shipped(&server.admin().await).await;
+    assert!(failing(&server, "backup").await.contains("the folder has lost its backups"));
     swap();
     assert!(failing(&server, "history").await.contains("The newer backup reaches"));
 
@@ -174,4 +185,72 @@ async fn an_unknown_charge_stops_three_nodes_until_an_administrator_goes_on() {
     let log = server.admin().await.get("/v1/security-log?kind=store.taken_over").await.expect(200).json();
     assert_eq!(log["items"].as_array().unwrap().len(), 1, "{log}");
     book(&server, "later@guest.example").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_cancellation_at_the_bank_shows_that_a_recent_disk_was_put_back() {
+    let bank = SharedBank::open().await;
+    let mut server = bank.server().open().await;
+    let booking = book(&server, "ann@guest.example").await;
+    let image = take_image(&mut server).await;
+    let path = format!("/v1/reservations/{}/cancel", text(&booking["id"]));
+    server.booker().await.post(&path, &json!({})).await.expect(200);
+    server.wait_until_outboxes_empty().await;
+    let path = format!("/v1/customers/{}", text(&mark(&bank).await["id"]));
+    put_back(&mut server, &image);
+    assert_eq!(bank.caller().form(&path, &[("metadata[number]", "0")]).await.status, 200);
+    server.start().await;
+    assert!(failing(&server, "history").await.contains("The bank has later records"));
+}
+
+mod with_tools {
+    use test_support::WallClock;
+
+    use super::*;
+
+    /// Records a transfer, and returns the path of the payment.
+    async fn take_transfer(server: &TestServer, booking: &Value) -> String {
+        let cash = json!({"reservation_id": booking["id"], "payment_method": "bank_transfer", "amount": 100});
+        let payment = server.admin().await.post("/v1/payments", &cash).await.expect(201).json();
+        format!("/v1/payments/{}", text(&payment["id"]))
+    }
+
+    async fn receipt(server: &TestServer, payment: &str) -> String {
+        eventually("a receipt", || async {
+            server.admin().await.get(payment).await.json()["receipt_number"].as_str().map(str::to_owned)
+        })
+        .await
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn without_a_witness_numbers_wait_for_staff_and_none_is_issued_twice() {
+        let clock = WallClock::right();
+        let mut hotel = test_support::hotel("river", "Hotel Rzeka", 5);
+        hotel["vat_id"] = "DE123456789".into();
+        let mut server = TestServer::plan().hotels(vec![hotel]).variables(clock.variables()).open().await;
+        let (first, second) =
+            (book(&server, "a@guest.example").await, book(&server, "b@guest.example").await);
+        let image = take_image(&mut server).await;
+        let period = format!("/v1/hotels/{}/lost-period", server.hotel_id("river").await);
+
+        // It was only off, so the numbers go on.
+        server.stop();
+        clock.shift("+2h");
+        server.start().await;
+        let payment = take_transfer(&server, &first).await;
+        assert!(server.admin().await.get(&payment).await.json()["receipt_number"].is_null());
+        server.admin().await.post(&format!("{period}/close"), &json!({})).await.expect(204);
+        let issued = (receipt(&server, &payment).await, invoice(&server, &first).await);
+        assert_eq!(issued, ("TEST-R-000003".to_owned(), json!("TEST-INV-000001")));
+
+        put_back(&mut server, &image);
+        server.start().await;
+        let path = format!("/v1/reservations/{}/invoices", text(&second["id"]));
+        server.admin().await.post(&path, &json!({})).await.problem(409, "lost-period-open");
+        let payment = take_transfer(&server, &second).await;
+        server.admin().await.post(&format!("{period}/report"), &json!({})).await.expect(204);
+        assert_ne!(receipt(&server, &payment).await, issued.0);
+        assert_ne!(invoice(&server, &second).await, issued.1);
+        server.assert_invariants().await;
+    }
 }

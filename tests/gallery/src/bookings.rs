@@ -43,7 +43,11 @@ impl Gallery {
             Status::Cancelled => {
                 let bearer =
                     Principal { on_behalf_of: Some(held.link().subject()), ..Principal::service("ui") };
-                self.call(&bearer, Cancel { reservation, expect: None, penalty: None }).await;
+                self.call(
+                    &bearer,
+                    Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false },
+                )
+                .await;
             }
             Status::CheckedIn | Status::CheckedOut => {
                 self.advance_hotel_clock(hotel, arrival).await;

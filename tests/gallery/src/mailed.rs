@@ -95,7 +95,12 @@ impl MailingHotel<'_> {
     /// [Such a family](Self::two_rooms) cancels the twin.
     pub async fn family(&self, language: &str) -> Reservation {
         let reservation = self.two_rooms(language).await.id;
-        self.gallery.call(&visitor(), CancelRoom { reservation, expect: None, stay: 2, penalty: None }).await;
+        self.gallery
+            .call(
+                &visitor(),
+                CancelRoom { reservation, expect: None, stay: 2, penalty: None, refunds_at_day_end: false },
+            )
+            .await;
         self.gallery.reservation(reservation).await
     }
 
@@ -104,7 +109,9 @@ impl MailingHotel<'_> {
         let reservation = self.hold_double("Guarantee", 5, language).await.id;
         self.give_card(reservation, card).await;
         self.enter_code(reservation).await;
-        self.gallery.call(&visitor(), Cancel { reservation, expect: None, penalty: None }).await;
+        self.gallery
+            .call(&visitor(), Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false })
+            .await;
         self.gallery.reservation(reservation).await
     }
 

@@ -115,35 +115,38 @@ async fn a_cancelled_booking_says_who_cancelled_and_has_refund_receipts() {
     let id = site.book(Status::Cancelled).await;
     let (booking, key) = (format!("/bookings/{id}"), format!("?key={}", site.tag(id).await));
     let shown = browser.get(&format!("{booking}{key}")).await;
-    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Refund receipt RF-000001 (PDF)"] {
+    for text in ["Cancellation (PDF)", "Receipt (PDF)", "Refund receipt TEST-RF-000001 (PDF)"] {
         assert!(shown.has(text), "{text}: {}", shown.body);
     }
     assert!(!shown.has("The hotel cancelled") && !shown.has("Cancelled by the hotel"));
-    let note = browser.get(&format!("{booking}/refund-receipts/RF-000001.pdf")).await;
+    let note = browser.get(&format!("{booking}/refund-receipts/TEST-RF-000001.pdf")).await;
     assert_eq!(
         (note.status, &note.headers[header::CONTENT_TYPE]),
         (StatusCode::OK, &"application/pdf".parse().unwrap())
     );
     assert!(
-        note.headers[header::CONTENT_DISPOSITION].to_str().unwrap().contains("refund-receipt-RF-000001.pdf")
+        note.headers[header::CONTENT_DISPOSITION]
+            .to_str()
+            .unwrap()
+            .contains("refund-receipt-TEST-RF-000001.pdf")
     );
-    for wrong in ["RF-000002.pdf", "RF-000001", "%2e%2e.pdf"] {
+    for wrong in ["TEST-RF-000002.pdf", "TEST-RF-000001", "%2e%2e.pdf"] {
         let seen = browser.get(&format!("{booking}/refund-receipts/{wrong}")).await;
         assert_eq!(seen.status, StatusCode::NOT_FOUND, "{wrong}");
     }
     let mut stranger = site.browser();
-    let seen = stranger.get(&format!("{booking}/refund-receipts/RF-000001.pdf")).await;
+    let seen = stranger.get(&format!("{booking}/refund-receipts/TEST-RF-000001.pdf")).await;
     assert_eq!(seen.status, StatusCode::NOT_FOUND);
 
     let reservation = site.book(Status::Confirmed).await;
     let penalty = Some(Money::new(1_000, Currency::EUR));
-    site.as_administrator(Cancel { reservation, expect: None, penalty }).await;
+    site.as_administrator(Cancel { reservation, expect: None, penalty, refunds_at_day_end: false }).await;
     let shown = browser.get(&format!("/bookings/{reservation}?key={}", site.tag(reservation).await)).await;
     for text in ["The hotel cancelled this booking.", "The cancellation fee is", "Cancelled by the hotel"] {
         assert!(shown.has(text), "{text}: {}", shown.body);
     }
     let reservation = site.book(Status::Confirmed).await;
-    site.as_partner(Cancel { reservation, expect: None, penalty: None }).await;
+    site.as_partner(Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false }).await;
     let shown = browser.get(&format!("/bookings/{reservation}?key={}", site.tag(reservation).await)).await;
     assert!(shown.has("The partner you booked with cancelled this booking."));
 }

@@ -36,8 +36,14 @@ async fn a_wrong_payment_is_voided_and_an_excess_is_paid_out() {
     // It was not paid in cash, so the count is 100 short.
     let page = open(&mut browser, &tab).await;
     let page = submit(&mut browser, &page.body, &pay, &[("method", "cash")]).await;
-    site.as_administrator(RecordCash { hotel: party.hotel, kind: CashKind::Count, amount: 0, reason: None })
-        .await;
+    site.as_administrator(RecordCash {
+        hotel: party.hotel,
+        kind: CashKind::Count,
+        amount: 0,
+        reason: None,
+        allows_overdraft: false,
+    })
+    .await;
     let page = submit(&mut browser, &page.body, &method, &[("payment_method", "card_terminal")]).await;
     assert!(page.has(">Voided<") && page.has("Wrong payment method"), "{}", page.body);
     assert_eq!(balance().await, 0);

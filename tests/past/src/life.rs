@@ -121,7 +121,7 @@ impl<'a> Life<'a> {
             }
             Action::Book => self.book()?,
             Action::Cancel(reservation) => {
-                self.call(Cancel { reservation, expect: None, penalty: None })?;
+                self.call(Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false })?;
                 self.summary.cancellations += 1;
             }
             Action::NoShow(id) => {
@@ -334,6 +334,7 @@ fn with_address(of: &Reservation) -> IssueInvoice {
         is_test: false,
         letterhead: "{}".into(),
         expect: None,
+        as_bill: false,
     }
 }
 

@@ -106,7 +106,7 @@ impl World {
     pub fn cancel_and_charge(&mut self, bookings: &Bookings) -> Result<(), Violation> {
         let records = self.bank.recovery_records();
         for reservation in bookings.cancelled {
-            let request = Cancel { reservation, expect: None, penalty: None };
+            let request = Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false };
             self.call::<Reservations, _>(&administrator(), request)?.map_err(refused)?;
         }
         // Bounded and not checked, so that a product without recovery records fails where it does harm.

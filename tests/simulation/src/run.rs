@@ -73,6 +73,7 @@ pub fn run(
     // The worst day has another account at Beds24.
     let portal_bookings = world.cluster.program.beds24.lock().account.stays().len();
     match seed % 10 {
+        4 => worst_day::work_on_paper(world)?,
         5 => worst_day::put_back_disks(world)?,
         6 => worst_day::start_with_wrong_clock(world)?,
         7 => worst_day::set_back_channels(world)?,

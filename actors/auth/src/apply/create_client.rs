@@ -32,6 +32,7 @@ pub(crate) fn create_client(
         revoked_at: None,
         previous_secret: None,
         epoch: 0,
+        created_by: turn.caller().effective_subject().parse().ok(),
     };
     client.grant_types.sort_unstable();
     client.grant_types.dedup();

@@ -77,7 +77,7 @@ fn audit(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: Option<&str>)
 }
 
 /// The security log's entry about the caller's action on a client.
-fn client_entry(
+pub(crate) fn client_entry(
     turn: &Turn<'_, Auth>,
     kind: SecurityKind,
     client_id: &str,

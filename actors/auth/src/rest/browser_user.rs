@@ -31,7 +31,9 @@ impl Context {
         call: &Call,
     ) -> Result<Option<BrowserUser>, Unavailable> {
         let now = Timestamp::wall_clock();
-        let Some(session) = visitor::browser_session::session_of(request, &self.sessions, now) else {
+        let Some(session) =
+            visitor::browser_session::session_of(request, &self.sessions, now, self.is_secure())
+        else {
             return Ok(None);
         };
         let found = available(self.client.call(call, GetBrowserSession { session }).await)?;

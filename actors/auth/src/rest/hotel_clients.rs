@@ -85,6 +85,28 @@ impl HotelClients {
         ))
     }
 
+    /// Take over a client of a hotel
+    ///
+    /// You become its `created_by`, so that it goes on working when its creator leaves.
+    #[oai(
+        path = "/hotels/:hotel_id/clients/:client_id/take-over",
+        method = "post",
+        operation_id = "takeOverHotelClient"
+    )]
+    async fn take_over(
+        &self,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+        /// The client's id
+        client_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let request =
+            contracts::auth::TakeOverHotelClient { hotel: id_in_path(&hotel_id)?, client_id: client_id.0 };
+        let taken = self.client.call(&caller.call(), request).await;
+        taken.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
+    }
+
     /// Revoke a client of a hotel
     ///
     /// This cannot be undone. The client's tokens become invalid within seconds, and its webhook endpoints are deleted.

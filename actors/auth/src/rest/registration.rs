@@ -153,6 +153,7 @@ impl Registration {
             created_at: Timestamp(0),
             revoked_at: None,
             overlap_until: None,
+            created_by: None,
         }
     }
 }

@@ -5,6 +5,7 @@ use edge::{ClientAddress, Parameters};
 use group::Call;
 use poem::Request;
 use poem::http::header;
+use visitor::browser_session::prefix;
 use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
 
 use super::Context;
@@ -62,30 +63,37 @@ impl Context {
 
     /// A form token, and the cookie to set if the browser does not have one.
     pub(super) fn form_token(&self, request: &Request) -> (String, Option<String>) {
-        match form_cookie(request) {
+        match form_cookie(request, self.is_secure()) {
             Some(session) => (self.csrf.token(session), None),
             None => {
                 let session = ::token::random_secret("");
                 // `Lax`, because the cookie must be sent when a client's site redirects the browser here; otherwise a
                 // second tab would replace the cookie. The form token protects against other sites.
-                let secure = if self.public_url.starts_with("https:") { "; Secure" } else { "" };
-                let cookie = format!("{COOKIE}={session}; Path=/oauth; HttpOnly; SameSite=Lax{secure}");
+                let (prefix, secure) =
+                    (prefix(self.is_secure()), if self.is_secure() { "; Secure" } else { "" });
+                let cookie = format!("{prefix}{COOKIE}={session}; Path=/; HttpOnly; SameSite=Lax{secure}");
                 (self.csrf.token(&session), Some(cookie))
             }
         }
     }
 
+    pub(super) fn is_secure(&self) -> bool {
+        self.public_url.starts_with("https:")
+    }
+
     /// Whether a form was rendered for this browser.
     pub(super) fn is_our_form(&self, request: &Request, form: &Parameters) -> bool {
-        let session = form_cookie(request);
+        let session = form_cookie(request, self.is_secure());
         let held =
             session.zip(form.get("csrf")).is_some_and(|(session, token)| self.csrf.verify(session, token));
         held && !is_cross_site(request, &self.public_url)
     }
 }
 
-fn form_cookie(request: &Request) -> Option<&str> {
+fn form_cookie(request: &Request, is_secure: bool) -> Option<&str> {
     let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
     let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-    pairs.find(|(name, value)| *name == COOKIE && value.len() == 43).map(|(_, value)| value)
+    pairs
+        .find(|(name, value)| name.strip_prefix(prefix(is_secure)) == Some(COOKIE) && value.len() == 43)
+        .map(|(_, value)| value)
 }

@@ -25,7 +25,7 @@ async fn the_whole_code_flow() {
         page.body
     );
     let cookie = page.header(header::SET_COOKIE);
-    for part in ["HttpOnly", "SameSite=Lax", "Secure", "Path=/oauth"] {
+    for part in ["HttpOnly", "SameSite=Lax", "Secure", "__Host-", "Path=/;"] {
         assert!(cookie.contains(part), "{cookie}");
     }
 

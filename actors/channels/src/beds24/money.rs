@@ -190,7 +190,7 @@ impl<'a> Figures<'a> {
     /// The fee of a cancellation or a no-show, if the row states one.
     ///
     /// When a portal cancels, Beds24 sets the price to the fee, or to 0 if it was told none. When staff cancel, the price stays. So a
-    /// whole price is a fee only if the portal has the money.
+    /// whole price is a fee only if the portal has the money, and the guest has cancelled or has not come.
     fn fee(&self, payment: ChannelPayment) -> Option<i64> {
         let fees = self.items.iter().filter(|item| item.is_fee).map(|item| item.amount);
         if let Some(fee) = fees.reduce(|sum, one| sum + one).filter(|fee| *fee > 0 || self.price == 0) {
@@ -202,9 +202,12 @@ impl<'a> Figures<'a> {
         if self.price == 0 {
             return (self.is_airbnb() && self.line("expected payout amount").unwrap_or(0) == 0).then_some(0);
         }
-        let is_by_staff = self.portal.is_none() || self.row["status"] != "cancelled";
-        let is_whole = self.nights_total().map_or(is_by_staff, |sum| self.price >= sum);
-        (payment != ChannelPayment::AtHotel || !is_whole).then_some(self.price)
+        let is_cancelled = self.row["status"] == "cancelled";
+        let may_be_by_staff = is_cancelled && lower(&self.row["subStatus"]) != "cancelledbyguest";
+        let is_whole = self
+            .nights_total()
+            .map_or(self.portal.is_none() || !is_cancelled || may_be_by_staff, |sum| self.price >= sum);
+        (!is_whole || (payment != ChannelPayment::AtHotel && !may_be_by_staff)).then_some(self.price)
     }
 
     /// The charges add up to the price, or to the payout if the portal deducts its commission from them.

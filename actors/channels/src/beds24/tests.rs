@@ -233,7 +233,10 @@ fn a_whole_price_is_a_fee_only_if_the_portal_has_the_money() {
         ("airbnb", 0, vec![], Some(0)),
     ];
     for (channel, price, items, expected) in table {
-        let fields = json!({"status": "cancelled", "price": price, "rateDescription": nights});
+        let mut fields = json!({"status": "cancelled", "price": price, "rateDescription": nights});
+        let by_staff = read_row(channel, &fields, &items).cancellation_fee.map(|fee| fee.amount);
+        assert_eq!(by_staff, expected.filter(|fee| *fee < 20_000), "staff's cancellation leaves the price");
+        fields["subStatus"] = "cancelledByGuest".into();
         let booking = read_row(channel, &fields, &items);
         let fee = booking.cancellation_fee.map(|fee| fee.amount);
         assert_eq!((fee, booking.doubts.len()), (expected, 0), "{channel} {price} {items:?}");

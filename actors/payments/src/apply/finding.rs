@@ -77,7 +77,7 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
     if let Some(record) = turn.get(&PAYMENTS, &payment).filter(|record| record.unmatched) {
         // This is the reply to a resend. It matters only if the reservation has accepted the payment after
         // all.
-        if outcome != FindingOutcome::Confirmed || record.receipt.is_none() {
+        if outcome != FindingOutcome::Confirmed || !record.has_receipt() {
             return;
         }
         let record = Record { unmatched: false, ..record };

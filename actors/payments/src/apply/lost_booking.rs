@@ -28,7 +28,7 @@ pub(super) fn booked_again(turn: &mut T<'_>, request: BookedAgain) {
         record.mismatch = None;
         record.rooms_at_bank.clear();
         record.record(turn.now(), TimelineEvent::EnteredAgain);
-        if record.receipt.is_none() {
+        if !record.has_receipt() {
             record.payable = Some(Payable { amount, ..payable.clone() });
             succeed::issue_receipt(turn, &mut record, amount);
             let refunds: Vec<_> = record.refunds.iter().map(|refund| refund.id).collect();

@@ -19,6 +19,7 @@ mod intent_reported;
 mod lost_booking;
 mod mismatch;
 mod moved_credit;
+pub(crate) mod numbering;
 mod pass;
 mod recovery_record;
 mod refund;
@@ -42,7 +43,10 @@ type T<'a> = Turn<'a, Payments>;
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refusal> {
+    numbering::notice_gap(turn);
     Ok(match command {
+        Command::Pulse(request) => numbering::pulse(turn, request).into(),
+        Command::ResumeReceipts(request) => numbering::resume(turn, request).into(),
         Command::BeginPayment(request) => begin::begin(turn, request).into(),
         Command::RefundPayment(request) => refund::refund_payment(turn, request)?.into(),
         Command::CheckOpenPayment(request) => begin::check_open(turn, request).into(),
@@ -111,7 +115,9 @@ fn bank_reported(turn: &mut T<'_>, request: BankReported) -> Result<(), Refusal>
 }
 
 pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
+    numbering::notice_gap(turn);
     match timer {
+        Timer::IssueReceipts(hotel) => numbering::issue_waiting(turn, hotel),
         Timer::Expire(payment) => expire::expire(turn, payment),
         Timer::Recheck(payment) => check::recheck(turn, payment),
         Timer::RecheckRefund(payment, refund) => refund_reported::recheck(turn, payment, refund),

@@ -7,15 +7,16 @@
 use contracts::payments::RefundStatus;
 use domain::RefundId;
 
-use super::{T, store_text};
-use crate::numbers;
+use super::{T, numbering, store_text};
 use crate::state::{LAST_REFUND_RECEIPT, Record, RefundReceiptRow};
 
 /// Issues the refund receipt that the status of this refund requires, if it is missing. Called after each change of a status, before
 /// the payment is saved.
 pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) {
     // A mismatched capture has no receipt to credit.
-    let (Some(hotel), Some(_)) = (record.hotel(), record.receipt) else { return };
+    if record.receipt.is_none() {
+        return;
+    }
     let Some(refund) = record.refunds.iter().find(|refund| refund.id == id) else { return };
     let valid = record.valid_refund_receipt(id).map(|note| (note.number, note.amount));
     let (amount, reverses) = match (refund.status, valid) {
@@ -23,7 +24,7 @@ pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) 
         (RefundStatus::Pending | RefundStatus::Failed, Some((number, amount))) => (amount, Some(number)),
         (RefundStatus::Succeeded, Some(_)) | (RefundStatus::Pending | RefundStatus::Failed, None) => return,
     };
-    let number = numbers::issue(turn, &LAST_REFUND_RECEIPT, hotel);
+    let Some(number) = numbering::next(turn, &LAST_REFUND_RECEIPT, record) else { return };
     record.refund_receipts.push(RefundReceiptRow {
         number,
         refund: id,

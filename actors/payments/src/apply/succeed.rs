@@ -4,9 +4,9 @@ use contracts::payments::RefundReason;
 use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
-use super::{T, mail_key, refund, save, saved_card, store_text};
+use super::{T, mail_key, numbering, refund, save, saved_card, store_text};
+use crate::Effect;
 use crate::state::{LAST_RECEIPT, OPEN, Record, Stage, TimelineEvent};
-use crate::{Effect, numbers};
 
 /// `record` has its amount. It is open, or has failed although its intent succeeded later.
 pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
@@ -42,17 +42,29 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
 
 /// Records a payment's success and queues the receipt email. The caller saves the record.
 pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
-    let Some(hotel) = record.hotel() else { return };
-    let payment = record.id;
+    if record.hotel().is_none() {
+        return;
+    }
     let now = turn.now();
-    let number = numbers::issue(turn, &LAST_RECEIPT, hotel);
     record.stage = Stage::Succeeded;
     record.redirect_url = None;
     record.failure = None;
     record.captured = amount.amount;
-    record.receipt = Some(number);
     record.succeeded_at = Some(now);
-    record.record(now, TimelineEvent::Succeeded { receipt: number });
+    record.record(now, TimelineEvent::Succeeded { receipt: crate::numbers::Number::default() });
+    number_receipt(turn, record);
+}
+
+/// Issues the receipt of a successful payment, unless its number has to wait.
+pub(super) fn number_receipt(turn: &mut T<'_>, record: &mut Record) {
+    let payment = record.id;
+    record.receipt = numbering::next(turn, &LAST_RECEIPT, record);
+    let Some(number) = record.receipt else { return };
+    if let Some((_, TimelineEvent::Succeeded { receipt })) =
+        record.timeline.iter_mut().rfind(|(_, event)| matches!(event, TimelineEvent::Succeeded { .. }))
+    {
+        *receipt = number;
+    }
     store_text(turn, record);
     if !record.is_erased {
         turn.effect(mail_key(payment), &Effect::MailReceipt { payment });

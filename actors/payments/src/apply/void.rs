@@ -53,6 +53,9 @@ pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(),
     let entry = RecordSecurityEntry::new(SecurityKind::PaymentVoided, turn.caller(), turn.now());
     let credit = record.captured_amount().map(|amount| (reservation, amount));
     turn.audit(payment.0, RecordSecurityEntry { hotel: record.hotel(), credit, ..entry });
+    if record.receipt.is_some() && !record.is_erased {
+        turn.effect(super::mail_key(payment), &crate::Effect::MailVoid { payment });
+    }
     mark(turn, Record { replaced_with: replace_with, ..record }, reason.clone());
     turn.emit(reservation.0, PaymentVoided { reservation, payment, by, reason, replacement });
     Ok(())

@@ -4,7 +4,7 @@
 //! name. It has the epoch of its instance, and a number that the store has recorded before. Each instance has one such
 //! customer, and updates it.
 
-use contracts::payments::IntentState;
+use contracts::payments::{IntentState, RecoveryRecord};
 use domain::PaymentId;
 use protocol::Timestamp;
 
@@ -64,6 +64,14 @@ impl Bank {
         let page = self.list_charges(from, None, None).await.map_err(|error| error.to_string())?;
         let charged = page.items.into_iter().filter(|own| own.snapshot.state == IntentState::Succeeded);
         Ok(charged.map(|own| own.payment).collect())
+    }
+
+    /// The first page of the recovery records since `from`.
+    ///
+    /// # Errors
+    /// Why they could not be read.
+    pub async fn latest_recovery_records(&self, from: Timestamp) -> Result<Vec<RecoveryRecord>, String> {
+        Ok(self.list_recovery_records(from, None).await.map_err(|error| error.to_string())?.items)
     }
 
     fn mark_address(&self) -> String {

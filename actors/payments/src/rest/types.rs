@@ -155,7 +155,7 @@ pub struct Payment {
     /// The hotel's own Stripe account that has it, `acct_…`. Absent for the server's account, and for payments at the hotel.
     pub stripe_account_id: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
-    /// new series begins: `R-20270601093000-000001`.
+    /// new series begins: `R-20270601093000-000001`. Test receipts begin with `TEST-`. After an outage, the number can come later.
     pub receipt_number: Option<String>,
     /// In the order of their creation.
     pub refunds: Vec<Refund>,

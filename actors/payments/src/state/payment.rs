@@ -117,6 +117,8 @@ pub(crate) struct Record {
     pub rooms_at_bank: Vec<contracts::payments::BookedRooms>,
     /// Whether a recovery record at the bank shows a cancellation that was lost.
     pub is_booking_cancelled: bool,
+    /// Whether its receipt or a refund receipt waits for a number, after a gap.
+    pub documents_wait: bool,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -156,7 +158,6 @@ pub(crate) struct RefundRow {
     pub id: RefundId,
     /// Minor units of the payment's currency.
     pub amount: i64,
-    #[personal(kept)]
     pub reason: RefundReason,
     pub status: RefundStatus,
     pub created_at: Timestamp,
@@ -275,7 +276,7 @@ mod tests {
     /// A payment with something in every field.
     fn sample() -> Record {
         let money = |amount| Money::new(amount, Currency::EUR);
-        let number = |position| Number { series: 9, position };
+        let number = |position| Number { series: 9, position, is_test: false };
         Record {
             id: PaymentId(1),
             reservation: ReservationId(2),
@@ -373,6 +374,7 @@ mod tests {
             replaced_with: None,
             rooms_at_bank: Vec::new(),
             is_booking_cancelled: false,
+            documents_wait: false,
         }
     }
 

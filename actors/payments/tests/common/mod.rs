@@ -259,7 +259,7 @@ impl Service for FakeReservations {
                 return match state.credit.filter(|credit| amount > *credit && request.beyond_credit.is_none())
                 {
                     Some(credit) => Err(reservations::Refusal::BeyondCredit { credit: euros(credit) }),
-                    None => Ok(amount.into()),
+                    None => Ok(reservations::PreparedRefund { amount, discount: None }.into()),
                 };
             }
             reservations::Command::RefundChanged(_)

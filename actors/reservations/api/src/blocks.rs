@@ -340,6 +340,8 @@ impl Api {
         let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
         let call = caller.call();
         let hotel = self.0.call(&call, GetHotel { hotel }).await?;
+        // Only its staff gets a file parsed.
+        self.0.call(&call, GetBlock { hotel: hotel.id, block }).await?;
         let list = RoomingList { hotel: &hotel, block, text: &file.0.csv, locale: language::Locale::DEFAULT };
         let outcome =
             list.run(&self.0.client, &call, if dry_run.0 { Mode::DryRun } else { Mode::Import }).await;

@@ -85,6 +85,8 @@ mod problems {
         TEST_CLOCK_EXISTS = "test-clock-exists", "The hotel already has a test clock", 409;
         /// A later change of the calendar concerns the same nights.
         CHANGED_LATER = "changed-later", "A later change affects the same nights", 409;
+        /// After an outage, documents wait until staff has said whether data is missing.
+        LOST_PERIOD_OPEN = "lost-period-open", "The lost period has to be answered first", 409;
         /// A stay has one review, which cannot be changed.
         ALREADY_REVIEWED = "already-reviewed", "The stay already has a different review", 409;
         /// A hold is confirmed by a payment or a saved card only.
@@ -311,6 +313,18 @@ impl Shared {
     }
 }
 
+/// Refuses before a file is parsed. The service checks again, with the verified token.
+fn require_staff(caller: &edge::SignedIn, hotel: HotelId, scope: &str) -> Result<(), ApiError> {
+    let refusal = match caller.unverified_principal() {
+        Some(caller) if contracts::staff_may(&caller, hotel, scope) => return Ok(()),
+        Some(caller) if contracts::role_at(&caller, hotel).is_some() => {
+            Refusal::MissingScope { scope: scope.to_owned() }
+        }
+        _ => Refusal::NotYourHotel,
+    };
+    Err(edge::api_error(group::Failure::Refused(refusal), problem))
+}
+
 fn now() -> Timestamp {
     Timestamp::wall_clock()
 }
@@ -358,9 +372,10 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::SoldOut { night } => of(&problems::SOLD_OUT).with("night", &night.to_string()),
         Refusal::StopSell { night } => of(&problems::STOP_SELL).with("night", &night.to_string()),
         Refusal::RoomTaken { night } => of(&problems::ROOM_TAKEN).with("night", &night.to_string()),
-        Refusal::NothingToInvoice | Refusal::InvoicesDisabled | Refusal::IsCreditNote => {
-            of(&problems::NOT_INVOICEABLE)
-        }
+        Refusal::NothingToInvoice
+        | Refusal::InvoicesDisabled
+        | Refusal::NeedsBuyer { .. }
+        | Refusal::IsCreditNote => of(&problems::NOT_INVOICEABLE),
         Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
         Refusal::NotSplittable { .. } => of(&problems::NOT_SPLITTABLE),
@@ -400,6 +415,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::NotPayable(NotPayable::NoSuchReservation) => of(&problem_types::NOT_FOUND),
         Refusal::NotPayable(_) | Refusal::ChargesPaused | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
+        Refusal::NumbersInDoubt => of(&problems::LOST_PERIOD_OPEN),
         Refusal::NotAgreed { chargeable } => of(&problems::NOT_PAYABLE)
             .with("chargeable", &api_types::Money::new(chargeable.amount, chargeable.currency)),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),

@@ -51,9 +51,14 @@ struct NightAudit {
     surge_reservation_ids: Vec<String>,
     /// The number of enquiries that wait for an answer.
     enquiry_count: u32,
-    /// Present after a restore or a recovery, until it is closed or for 30 days.
+    /// Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
     #[oai(skip_serializing_if_is_none)]
     lost_period: Option<LostPeriod>,
+    /// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no automatic invoice.
+    #[oai(skip_serializing_if_is_none)]
+    untaxed_from: Option<edge::Date>,
+    /// The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+    partly_numbered_room_type_ids: Vec<String>,
 }
 
 /// The time whose changes may be lost. Card payments and portals' bookings come back by themselves or as findings. Enter these again:
@@ -76,6 +81,14 @@ struct LostPeriod {
     sales_paused: bool,
     /// The names of the portals that have not answered yet.
     unread_portals: Vec<String>,
+    /// `false` if the server may only have been off. Then enter the work that was done on paper.
+    data_lost: bool,
+    /// Whether invoices and receipts wait, because later numbers may have been issued.
+    documents_paused: bool,
+    /// The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
+    last_invoice_number: Option<String>,
+    /// The reservations whose saved cards are charged when the period is closed.
+    held_charge_reservation_ids: Vec<String>,
 }
 
 /// A stay or a reservation that needs a decision.
@@ -110,6 +123,7 @@ enum NightAuditTaskKind {
     MissingInvoice,
     KeysWithheld,
     UnsentMail,
+    KeysExposed,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -142,11 +156,21 @@ impl From<reservations::NightAudit> for NightAudit {
             channel_message_count: audit.waiting_messages,
             surge_reservation_ids: audit.surge.iter().map(ToString::to_string).collect(),
             enquiry_count: audit.enquiries,
+            untaxed_from: audit.untaxed_from.map(api_types::date),
+            partly_numbered_room_type_ids: audit.missing_doors.iter().map(|(id, _)| id.to_string()).collect(),
             lost_period: audit.loss.map(|loss| LostPeriod {
                 started_at: loss.period.since.into(),
                 ended_at: loss.period.until.into(),
                 days_open_until: loss.days_open_until.map(Into::into),
                 bank_caught_up: !loss.is_reading_bank,
+                data_lost: !loss.is_gap,
+                documents_paused: loss.numbers_wait,
+                last_invoice_number: loss.last_invoice,
+                held_charge_reservation_ids: loss
+                    .held_charges
+                    .iter()
+                    .map(|charge| charge.reservation.to_string())
+                    .collect(),
                 portals_caught_up: loss.portals.as_ref().is_none_or(|portals| portals.is_done),
                 sales_paused: loss.portals.as_ref().is_some_and(|portals| portals.is_paused),
                 unread_portals: loss.portals.map(|portals| portals.unread).unwrap_or_default(),
@@ -338,17 +362,33 @@ impl Api {
 
     /// Close the lost period
     ///
-    /// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
-    /// for good. Without a lost period it changes nothing.
+    /// Confirms that the changes of the night audit's `lost_period` have been entered. The business days that are over then close for
+    /// good, and the cards that have waited are charged. With `data_lost`, it needs `hotel:write`. Without a lost period it changes nothing.
     #[oai(path = "/hotels/:hotel_id/lost-period/close", method = "post", operation_id = "closeLostPeriod")]
     async fn close_lost_period(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The hotel
         hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         self.0.call(&caller.call(), CloseLostPeriod { hotel }).await?;
+        Ok(NoContent)
+    }
+
+    /// Report missing data
+    ///
+    /// States that the night audit's `lost_period` was not only an outage, as when an earlier disk was put back. Invoices and receipts
+    /// begin a new series of numbers. Enter the missing data, and then close the period. Without a lost period it changes nothing.
+    #[oai(path = "/hotels/:hotel_id/lost-period/report", method = "post", operation_id = "reportMissingData")]
+    async fn report_missing_data(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The hotel
+        hotel_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        self.0.call(&caller.call(), reservations::ReportMissingData { hotel }).await?;
         Ok(NoContent)
     }
 }

@@ -11,9 +11,12 @@ use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use super::dues::collect;
+use super::stay::arrival;
 use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
+use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
+use crate::state::Timer;
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
@@ -37,7 +40,33 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
         }
     };
     // No writes above this line, no refusals below it.
-    Ok(carry_out(turn, reservation, by, penalty, now))
+    Ok(carry_out(turn, reservation, by, penalty, now, request.refunds_at_day_end && is_staff))
+}
+
+/// Refunds the overpayment, at once or when the business day ends, and returns it.
+pub(super) fn refund(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    now: Timestamp,
+    at_day_end: bool,
+) -> i64 {
+    if !at_day_end || !reservation.accepted_payments().any(|payment| payment.is_at_bank()) {
+        return refund_overpayment(turn, reservation);
+    }
+    Posting::at(turn, reservation, now).take_back_overpaid_shares(reservation);
+    let amount = reservation.totals().refundable;
+    if amount > 0 {
+        let at =
+            arrival::times(turn, reservation).end_of_day(&zone::in_turn(turn, &reservation.time_zone), now);
+        reservation.billing.refund_due_at = Some(at);
+        HotelClock::of(turn, reservation.hotel).schedule(
+            turn,
+            at,
+            reservation.id,
+            Timer::SendRefund(reservation.id),
+        );
+    }
+    amount
 }
 
 /// Cancels a reservation that holds rooms. The penalty is in minor units.
@@ -47,6 +76,7 @@ pub(crate) fn carry_out(
     by: CancelledBy,
     penalty: i64,
     now: Timestamp,
+    refunds_at_day_end: bool,
 ) -> Reservation {
     let was_confirmed = reservation.status() != Status::Held;
     release_rooms(turn, &reservation, now);
@@ -56,7 +86,7 @@ pub(crate) fn carry_out(
     if was_confirmed {
         let posting = Posting::at(turn, &reservation, now);
         let charges = Some(posting.cancel(&mut reservation, penalty));
-        let refund = refund_overpayment(turn, &mut reservation);
+        let refund = refund(turn, &mut reservation, now, refunds_at_day_end);
         reservation.state = State::Cancelled { by: Some(by), refund, charges };
         collect::restart(turn, &mut reservation);
         mail(turn, Occasion::Cancelled, &mut reservation);
@@ -115,7 +145,7 @@ pub(super) fn cancellable_until(
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.time_zone);
-            let times = crate::booking::stay::arrival::times(turn, reservation);
+            let times = arrival::times(turn, reservation);
             let check_out = times.check_out.on(reservation.dates().check_out(), &time_zone);
             let booked_on = times.business_date(&time_zone, reservation.created_at());
             reservation.late_entry_cancellable_until(booked_on).map_or(check_out, |late| late.max(check_out))

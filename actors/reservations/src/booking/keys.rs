@@ -116,7 +116,7 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendKeys) -> Resu
         return Err(Refusal::Message(MessageRefusal::NoKeysText));
     }
     let email = reservation.booker.guest.email.as_deref().ok_or(Refusal::Invalid(InvalidField::NoEmail))?;
-    mail_limits::count(turn, reservation.hotel, Wording::Template, email)?;
+    mail_limits::count(turn, reservation.hotel, Wording::of_booking(&reservation), email)?;
     // No refusals below this line.
     let now = clock::now(turn, reservation.hotel);
     mail(turn, &mut reservation, now);
@@ -133,7 +133,7 @@ fn send_if_due(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
         && zone::today(&zone::in_turn(turn, &reservation.time_zone), now) <= reservation.dates().check_out()
         && is_secured(reservation)
         && has_mail_text(turn, reservation, StayMail::Keys)
-        && mail_limits::admits(turn, reservation.hotel, reservation.booker.guest.email.as_deref());
+        && mail_limits::admits(turn, reservation.hotel, Wording::of_booking(reservation), reservation.booker.guest.email.as_deref());
     if is_due {
         mail(turn, reservation, now);
     }
@@ -142,6 +142,7 @@ fn send_if_due(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 fn mail(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     reservation.correspondence.keys_sent_at = Some(now);
+    reservation.correspondence.keys_known = Some((now, reservation.dates().check_out()));
     let id = reservation.id;
     let occasion = Occasion::Keys { at: now };
     turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Guest });

@@ -32,7 +32,7 @@ pub(crate) fn send_link(
     }
     // Without its mail, a new link would only lock the guest out.
     if let Some(email) = &reservation.booker.guest.email {
-        mail_limits::count(turn, reservation.hotel, Wording::Template, email)?;
+        mail_limits::count(turn, reservation.hotel, Wording::of_booking(&reservation), email)?;
     }
     // No refusals below this line.
     let now = clock::now(turn, reservation.hotel);

@@ -365,7 +365,12 @@ fn mail_guest(turn: &mut Turn<'_, Reservations>, occasion: Occasion, reservation
             | Occasion::EmailReplaced { .. }
     );
     if !is_exempt {
-        let is_sent = mail_limits::admits(turn, reservation.hotel, occasion.guest_email(reservation));
+        let is_sent = mail_limits::admits(
+            turn,
+            reservation.hotel,
+            mail_limits::Wording::of_booking(reservation),
+            occasion.guest_email(reservation),
+        );
         reservation.correspondence.has_unsent_mail = !is_sent;
         if !is_sent {
             return;

@@ -137,8 +137,8 @@ pub(super) fn withhold(found: &mut Reservation) {
     for line in &mut found.folio.lines {
         if let FolioItem::Incidental { name, .. } = &mut line.item {
             ERASED_ITEM.clone_into(name);
-            line.reference = None;
         }
+        (line.reference, line.reason) = (None, None);
     }
 }
 

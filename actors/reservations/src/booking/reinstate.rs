@@ -4,8 +4,8 @@
 //! is due. The saved card is charged 147 as agreed, and staff collects the 63.
 
 use contracts::reservations::{
-    CancelledBy, CancelledCharges, NotReinstatable, Note, REINSTATEMENTS_MAX, Refusal, Reinstate,
-    Reservation, State, Status, TimelineEvent,
+    CancelledBy, CancelledCharges, NotReinstatable, Note, PortalRecord, REINSTATEMENTS_MAX, Refusal,
+    Reinstate, ReinstateRoom, Reservation, State, Status, StayState, TimelineEvent,
 };
 use contracts::scope;
 use group::Turn;
@@ -54,7 +54,8 @@ pub(crate) fn reinstate(
     // No writes above this line, no refusals below it.
     room_nights::exchange(turn, &reservation, &none, &wanted, now);
     reservation.state = State::Confirmed;
-    posting.reinstate(&mut reservation, charges);
+    let stays: Vec<_> = reservation.stays.iter().map(|stay| stay.number).collect();
+    posting.reinstate(&mut reservation, &stays, charges);
     // Otherwise staff could charge the card of a guest who has cancelled.
     if let Some(mandate) = reservation.dues.mandate.as_mut().filter(|_| by != Some(CancelledBy::Hotel)) {
         mandate.unpaid = 0;
@@ -71,6 +72,67 @@ pub(crate) fn reinstate(
     collect::restart(turn, &mut reservation);
     collect::schedule(turn, &reservation, now);
     collect::collect(turn, &mut reservation, now);
+    Ok(save(turn, reservation, now))
+}
+
+pub(crate) fn reinstate_room(
+    turn: &mut Turn<'_, Reservations>,
+    request: &ReinstateRoom,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
+    require_version(reservation.version, request.expect)?;
+    let status = reservation.status();
+    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
+        return Err(Refusal::WrongStatus { status });
+    }
+    // A retry, because the first reply was lost.
+    if reservation.stay(request.stay).is_some() {
+        return Ok(reservation);
+    }
+    let posting = postings::open(turn, &reservation)?;
+    let (now, before) = (posting.now, room_nights::of_reservation(&reservation));
+    let mut stay = reservation
+        .cancelled_stays
+        .extract_if(.., |stay| stay.number == request.stay)
+        .last()
+        .ok_or(Refusal::NoSuchStay)?;
+    let room = reservation.changes.cancelled_rooms.extract_if(.., |room| room.stay == request.stay).last();
+    let is_gone = |record: &PortalRecord| {
+        stay.is_external && record.owner.is_some() && record.stays.iter().all(|own| own.number != stay.number)
+    };
+    let room = room.filter(|_| !reservation.origin.portal.as_deref().is_some_and(is_gone));
+    let mut room = room.ok_or(Refusal::NotReinstatable(NotReinstatable::CancelledElsewhere))?;
+    if stay.check_out() <= posting.today {
+        return Err(Refusal::NotReinstatable(NotReinstatable::StayOver));
+    }
+    if reservation.reinstatements() >= REINSTATEMENTS_MAX {
+        return Err(Refusal::NotReinstatable(NotReinstatable::TooOften));
+    }
+    collect::require_idle(&reservation)?;
+    // A room that was added since may have got the number of its part, and its numbered room may be another guest's.
+    if reservation.part(room.part.number).is_some() {
+        room.part.number = reservation.next_part_number();
+    }
+    (stay.part_number, stay.state) = (room.part.number, StayState::Expected);
+    stay.nights.iter_mut().for_each(|night| night.room = None);
+    reservation.stays.push(stay);
+    reservation.stays.sort_by_key(|stay| stay.number);
+    reservation.parts.push(room.part);
+    reservation.parts.sort_by_key(|part| part.number);
+    let after = room_nights::of_reservation(&reservation);
+    room_nights::check_exchange(turn, reservation.origin.block, &before, &after, posting.today)?;
+    // No writes above this line, no refusals below it.
+
+    room_nights::exchange(turn, &reservation, &before, &after, now);
+    if reservation.extras == room.extras_after {
+        reservation.extras = room.extras_before;
+    }
+    posting.reinstate(&mut reservation, &[request.stay], room.charges);
+    reservation.changes.latest.take_if(|change| change.cancelled_room == Some(request.stay));
+    super::record_for(&mut reservation, Some(request.stay), now, TimelineEvent::Reinstated);
+    mail_guest(turn, Occasion::Reinstated { number: reservation.reinstatements() }, &mut reservation);
+    register::schedule(turn, &reservation);
+    collect::schedule(turn, &reservation, now);
     Ok(save(turn, reservation, now))
 }
 

@@ -139,6 +139,7 @@ fn retax_part(reservation: &mut Reservation, index: usize, hotel: &Hotel, postin
             std::mem::take(&mut posted.lines).into_iter().partition(is_tourist_tax);
         collection = Some(ChannelTouristTax::RemittedByChannel);
     }
+    let hotel = &*hotel.after_nights(reservation.origin.nights_before);
     let hotel = match collection {
         None | Some(ChannelTouristTax::AsConfigured) => Cow::Borrowed(hotel),
         Some(collected) => Cow::Owned(with_tourist_tax(hotel.clone(), collected)),

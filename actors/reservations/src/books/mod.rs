@@ -44,7 +44,7 @@ use crate::{Reservations, zone};
 
 /// The number of the rules by which [`reservation`] derives figures. A release that changes them raises it. The books of each hotel then
 /// [repair](restart::repair_next) their reservations, from their next posting or the end of their open day.
-const DERIVATION: u32 = 1;
+const DERIVATION: u32 = 2;
 
 /// Figures by the date on which they are due.
 pub(crate) type Dated = BTreeMap<Date, Figures>;
@@ -152,7 +152,11 @@ impl Books {
     pub fn follow_clock(&mut self, turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
         let zone = zone::in_turn(turn, &hotel.time_zone);
         let now = HotelClock::of(turn, hotel.id).now;
-        let open_until = losses::days_open_until(turn, hotel.id).filter(|_| self.restoring.is_none());
+        let open_until = losses::days_open_until(turn, hotel.id);
+        if open_until.is_none() {
+            losses::expire(turn, hotel.id);
+        }
+        let open_until = open_until.filter(|_| self.restoring.is_none());
         let mut day = self.restoring.unwrap_or(self.open_day);
         if open_until.is_none() {
             day = day.max(hotel.times.business_date(&zone, now));

@@ -56,8 +56,8 @@ struct Derivation<'a> {
     dated: Dated,
     reservation: &'a Reservation,
     deposits: Deposits,
-    /// The charges of each payer so far; `None` if the folio has no write-off.
-    charged: Option<BTreeMap<Payer, ByRate>>,
+    /// The charges of each payer so far, by whether they are due at the hotel; `None` if the folio has no write-off.
+    charged: Option<BTreeMap<(Payer, bool), ByRate>>,
     /// The rates of each write-off, by the number of its line. Its reversal and its replacement have the same.
     written_off: BTreeMap<u32, ByRate>,
 }
@@ -146,7 +146,11 @@ impl Derivation<'_> {
         }
         if let Some(charged) = &mut self.charged {
             for &(rate, amount) in &gross {
-                let sum = charged.entry(line.payer).or_default().entry(rate).or_default();
+                let sum = charged
+                    .entry((line.payer, line.item.is_due_at_hotel()))
+                    .or_default()
+                    .entry(rate)
+                    .or_default();
                 *sum = sum.saturating_add(amount);
             }
         }
@@ -189,11 +193,32 @@ impl Derivation<'_> {
         }
     }
 
-    /// The expense is divided like the payer's charges, so that the accountant can reclaim its VAT. For example, half of 107 at 7 % and
-    /// 11.90 at 19 % is 53.50 and 5.95. No tax is posted.
+    /// The rates of a payer's charges that were unpaid before a line. Payments cover the stay first. If all were paid, it is the rates of all.
+    fn unpaid_rates(&self, payer: Payer, number: u32) -> ByRate {
+        let earlier = self.reservation.folio.lines[..number as usize - 1].iter();
+        let money =
+            earlier.filter(|line| line.payer == payer && !line.item.is_charge() && !line.item.is_write_off());
+        let mut paid = money.fold(0_i64, |sum, line| sum.saturating_sub(line.amount)).max(0);
+        let (mut unpaid, mut all) = (ByRate::new(), ByRate::new());
+        for charged in
+            [false, true].into_iter().filter_map(|at_hotel| self.charged.as_ref()?.get(&(payer, at_hotel)))
+        {
+            let total = charged.values().fold(0_i64, |sum, amount| sum.saturating_add(*amount)).max(0);
+            for (rates, amount) in [(&mut unpaid, (total - paid).max(0)), (&mut all, total)] {
+                divide(amount, charged)
+                    .into_iter()
+                    .for_each(|(rate, share)| *rates.entry(rate).or_default() += share);
+            }
+            paid = (paid - total).max(0);
+        }
+        if unpaid.values().any(|amount| *amount > 0) { unpaid } else { all }
+    }
+
+    /// The expense is divided like the payer's unpaid charges, so that the accountant can reclaim its VAT. For example, half of 107 at 7 %
+    /// and 11.90 at 19 % is 53.50 and 5.95. No tax is posted.
     fn write_off(&mut self, number: u32, line: &FolioLine, kind: WriteOffKind) {
         let earlier = line.reverses.or(line.replaces).and_then(|earlier| self.written_off.get(&earlier));
-        let rates = earlier.or_else(|| self.charged.as_ref()?.get(&line.payer)).cloned().unwrap_or_default();
+        let rates = earlier.cloned().unwrap_or_else(|| self.unpaid_rates(line.payer, number));
         let posting = |account, rate| Measure::Posting { subject: Subject::WriteOff, account, rate };
         self.add(line.date, posting(LedgerAccount::Guests, None), line.amount);
         for (rate, share) in divide(line.amount.abs(), &rates) {

@@ -18,6 +18,15 @@ group::trees!(
     /// Under key 0: the periods whose changes this shard may have lost.
     pub(crate) const LOSSES: Tree<u8, Losses> = Tree::new(72, "lost periods").in_every_shard(Losses::merged);
 
+    /// Under key 0: when this shard last ran, from its first pulse on. See [`contracts::gap`].
+    pub(crate) const RAN_AT: Tree<u8, protocol::Timestamp> =
+        Tree::new(74, "last run").in_every_shard(Ord::min);
+
+    /// The reservations whose collection waits for the end of a gap.
+    /// Not an index, because that depends on the gap, not on the reservation.
+    pub(crate) const HELD_CHARGES: Tree<(HotelId, domain::ReservationId), ()> =
+        Tree::new(76, "held charges").by_slot(|(hotel, _)| hotel.slot());
+
     /// How far each hotel has dealt with the [`LOSSES`]. An absent row means not at all.
     pub(crate) const HOTEL_LOSSES: Tree<HotelId, HotelLosses> =
         Tree::new(73, "lost periods of hotels").by_slot(|hotel| hotel.slot());

@@ -104,6 +104,9 @@ pub(super) fn record_for(
     } else {
         debts(turn, ledger, company, &invoices)?
     };
+    if is_refund && method.is_cash() {
+        crate::books::cash_book::by_hand::require_cash(turn, hotel.id, -amount)?;
+    }
     if refuses_excess && amount > settled.total() {
         return Err(CompanyRefusal::Excess.into());
     }

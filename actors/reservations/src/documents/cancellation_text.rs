@@ -35,7 +35,18 @@ pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timesta
     let sentences = Dues::of(reservation, now).fee_sentences(locale, reservation);
     // The amounts include earlier fees.
     let earlier = other_fees(locale, reservation).filter(|_| !sentences.is_empty());
-    locale.language.join_sentences(&earlier.into_iter().chain(sentences).collect::<Vec<_>>())
+    let all = refund_date(locale, reservation).into_iter().chain(earlier).chain(sentences);
+    locale.language.join_sentences(&all.collect::<Vec<_>>())
+}
+
+/// When the refund of a cancellation is sent, if it waits.
+pub(super) fn refund_date(locale: Locale, reservation: &Reservation) -> Option<String> {
+    let at = reservation.billing.refund_due_at.filter(|_| reservation.deferred_refund() > 0)?;
+    Some(text!(
+        locale,
+        "refund-sent-at",
+        at = guest_texts::instant(locale, at.millis(), &reservation.time_zone)
+    ))
 }
 
 /// The fees for earlier changes, once the booking has ended. Until then, each change's mail states its own
@@ -89,7 +100,7 @@ fn cancelled(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> Vec<St
     }];
     if reservation.was_paid() || (reservation.was_confirmed() && reservation.is_on_credit()) {
         sentences.push(fee(locale, reservation));
-        sentences.extend(refunds(locale, reservation));
+        sentences.extend(refunds(locale, reservation).chain(refund_date(locale, reservation)));
     }
     sentences
 }

@@ -16,12 +16,18 @@ pub(crate) fn data(reader: Reader<'_>, reservation: &Reservation, change: &StayC
     let room = reservation.cancelled_stays.iter().find(|stay| Some(stay.number) == change.cancelled_room);
     json!({
         "paid": money(change.payable), "refund": money(change.refund), "penalty": money(change.penalty),
-        "due_at_hotel": money(at_hotel), "text": sentences(reader.locale, change, totals.due, at_hotel),
+        "due_at_hotel": money(at_hotel), "text": sentences(reader.locale, reservation, change, totals.due, at_hotel),
         "cancelled_room": room.map(|stay| rooms::room(reader, reservation, stay)),
     })
 }
 
-fn sentences(locale: Locale, change: &StayChange, due: i64, at_hotel: i64) -> String {
+fn sentences(
+    locale: Locale,
+    reservation: &Reservation,
+    change: &StayChange,
+    due: i64,
+    at_hotel: i64,
+) -> String {
     let amount = |minor| guest_texts::amount(locale, Money::new(minor, change.quote.currency));
     let mut sentences = Vec::new();
     match (change.cancelled_room, change.penalty) {
@@ -33,6 +39,7 @@ fn sentences(locale: Locale, change: &StayChange, due: i64, at_hotel: i64) -> St
         sentences.push(text!(locale, "change-paid", amount = amount(change.payable)));
     } else if change.refund > 0 {
         sentences.push(text!(locale, "cancelled-refund", amount = amount(change.refund)));
+        sentences.extend(super::cancellation_text::refund_date(locale, reservation));
     } else if due == 0 {
         sentences.push(text!(locale, "change-nothing"));
     }

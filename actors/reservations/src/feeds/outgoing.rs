@@ -75,10 +75,12 @@ pub(crate) fn list_busy_periods(
     }
     // Holds and stays without a room can use up the room type while this room is empty.
     let calendar = Calendar::of_view(view, room.room_type, nights.from, nights.to);
-    let rooms =
-        hotel.room_types.iter().find(|known| known.id == room.room_type).map_or(0, |known| known.rooms);
+    let room_type = hotel.room_types.iter().find(|known| known.id == room.room_type);
+    let rooms = room_type.map_or(0, |known| known.rooms);
+    let is_on_sale = hotel.active && room_type.is_some_and(|known| known.active);
     let is_closed = |&night: &domain::Date| {
-        closed.contains(night)
+        !is_on_sale
+            || closed.contains(night)
             || room.outage_on(night).is_some()
             || calendar.night(night).stop_sell
             || (is_sold_out(&calendar, night, rooms) && !room.closed.contains(night))

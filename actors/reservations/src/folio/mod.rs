@@ -39,12 +39,24 @@ pub(crate) const LINES_MAX: usize = 2000;
 /// The description of the incidental that is the price of a day use.
 pub(crate) const DAY_USE: &str = "Day use";
 
+/// The lines after which no stay changes. Corrections go on beyond it.
+const CHANGED_LINES_MAX: usize = 40_000;
+
 /// Whether a folio is so long that its stays cannot be changed any more, so that a row does not grow without bound.
 pub(crate) fn is_full(reservation: &Reservation) -> bool {
-    let of_nights = reservation.folio.standing().filter(|(_, line)| line.item.is_of_stay()).count();
-    let reductions: usize = reservation.folio.lines.iter().map(|line| line.reduces.len()).sum();
-    // Each can be replaced once, and reduced ten times.
-    reservation.folio.lines.len() >= LINES_MAX + 3 * of_nights || reductions >= 10 * (LINES_MAX + of_nights)
+    let lines = &reservation.folio.lines;
+    let standing = reservation.folio.standing().filter(|(_, line)| line.item.is_of_stay()).count();
+    let booked = lines.iter().take_while(|line| line.item.is_of_stay() && line.reverses.is_none()).count();
+    let of_nights = standing.max(booked);
+    let reductions: usize = lines.iter().map(|line| line.reduces.len()).sum();
+    // Each can be replaced twelve times, with its discounts.
+    lines.len() >= LINES_MAX + (25 * of_nights).min(CHANGED_LINES_MAX)
+        || reductions >= 10 * LINES_MAX + 25 * of_nights
+}
+
+/// Whether staff has posted so many charges that it can post no more.
+pub(crate) fn takes_no_charges(reservation: &Reservation) -> bool {
+    reservation.folio.lines.iter().filter(|line| line.item.is_incidental()).count() >= LINES_MAX
 }
 
 /// Appends lines, with the payers of the folio's routing.
@@ -297,11 +309,14 @@ impl Posting {
             Some(FolioLine { posted_at: self.now, payer, moved_from: None, split_from: None, ..line.clone() })
         });
         let again: Vec<_> = again.collect();
-        // The portal's amount for these nights stands again, whatever staff has entered in the meantime.
-        if let Some(record) = reservation.origin.portal.as_mut().filter(|_| !again.is_empty())
-            && record.money.stated > 0
-        {
-            record.money.collected = record.money.stated;
+        // The portal's amount for these nights stands again. A fee that staff has entered in the meantime has lowered it.
+        if let Some(record) = reservation.origin.portal.as_mut().filter(|_| !again.is_empty()) {
+            let transfers =
+                folio.lines.iter().take(length as usize).filter(|line| line.item == FolioItem::Collected);
+            let before = -transfers.map(|line| line.amount).sum::<i64>();
+            if before > 0 {
+                record.money.collected = record.money.collected.max(before + record.money.settled(folio));
+            }
         }
         self.reverse(folio, is_undone);
         folio.lines.extend(again);

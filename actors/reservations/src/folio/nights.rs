@@ -44,7 +44,9 @@ impl Posting {
         let lines = new.iter().flat_map(|line| shares::of_night(line, &stays, currency));
         let with_meals = |line: FolioLine| {
             let stay = stays.iter().find(|stay| is_room(&line) && Some(stay.number) == line.stay);
-            let meals = stay.map_or(0, |stay| quote.meal_amount.saturating_mul(stay.guests().into()));
+            let meals = stay.map_or(0, |stay| {
+                quote.meal_amount.saturating_mul(domain::party::diners(stay.guests(), &stay.children))
+            });
             FolioLine { meals: meals.min(price(&line)).max(0), ..line }
         };
         post_in_place(folio, since, &[], lines.map(with_meals));

@@ -26,20 +26,26 @@ impl Posting {
         }
     }
 
-    /// Reverses the lines of a payment that was entered by mistake, and its rounding. Its amount is due again, and only staff collects it.
+    /// Reverses the lines of a payment that was entered by mistake, and its rounding. Its amount is due again. The charges of the saved card that are still to
+    /// come take their part of it, and only staff collects the rest.
     pub fn void(self, reservation: &mut Reservation, id: PaymentId) {
         let due = reservation.booker_totals().due_for_stay;
-        let rounding = rounding_of(reservation, id);
+        let scheduled =
+            |of: &Reservation| of.scheduled_charges(self.now).iter().map(|charge| charge.amount).sum::<i64>();
+        let (rounding, scheduled_before) = (rounding_of(reservation, id), scheduled(reservation));
         let found =
             reservation.billing.payments.iter_mut().find(|payment| payment.id == id && payment.is_accepted());
         let Some(payment) = found else { return };
         (payment.outcome, payment.for_due_at_hotel) = (PaymentOutcome::Voided, 0);
+        if let Some(mandate) = &mut reservation.dues.mandate {
+            mandate.unpaid += std::mem::take(&mut payment.of_mandate);
+        }
         self.reverse(&mut reservation.folio, |number, line| {
             line.item == FolioItem::Payment { payment: id } || rounding.contains(&number)
         });
         // The payment may have confirmed the reservation.
         reservation.terms.was_on_credit = true;
-        leave_to_staff(reservation, due);
+        leave_to_staff(reservation, due + (scheduled(reservation) - scheduled_before).max(0));
     }
 
     /// Appends a line of a payment, a refund or a write-off, unless the amount is 0.

@@ -30,6 +30,30 @@ impl Posting {
         self.append_money(&mut reservation.folio, FolioItem::WriteOff { kind }, amount, payer);
     }
 
+    /// Called after a discount is reversed. If it had made a write-off shrink, that part is written off again: nobody has asked for it.
+    pub fn restore_write_offs(self, reservation: &mut Reservation, discount: u32) {
+        let folio = &reservation.folio;
+        let Some(line) = folio.line(discount).filter(|line| line.item.is_discount()) else { return };
+        let later = &folio.lines[line.replaces.unwrap_or(discount) as usize..];
+        if later
+            .iter()
+            .any(|line| line.item.is_write_off() && line.reverses.is_some() && line.replaces.is_none())
+        {
+            return;
+        }
+        let is_shrinking = |line: &&FolioLine| line.item.is_write_off() && line.replaces.is_some();
+        let shrinking = later
+            .iter()
+            .skip_while(|line| line.item.is_money() && !line.item.is_write_off())
+            .take_while(is_shrinking);
+        let (first, amount) =
+            (shrinking.clone().next().cloned(), shrinking.map(|line| line.amount).sum::<i64>());
+        if let Some(FolioLine { item, payer, .. }) = first {
+            let amount = amount.min(reservation.totals_of(payer).due);
+            self.append_money(&mut reservation.folio, item, -amount, payer);
+        }
+    }
+
     /// Takes write-offs back, the latest first, as far as money has arrived after all or charges have lapsed.
     pub fn shrink_write_offs(self, reservation: &mut Reservation) {
         while let Some((number, credit)) = next_to_shrink(reservation) {

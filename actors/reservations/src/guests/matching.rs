@@ -46,7 +46,15 @@ pub(crate) fn update(
     let old = before.map(linked_guests).unwrap_or_default();
     for guest in old.difference(&linked_guests(after)) {
         let Some(mut record) = turn.get(&GUESTS, &(after.hotel, *guest)) else { continue };
-        if (is_erased || !record.is_edited) && !has_other_reservation(turn, *guest, after.id) {
+        // An older record with another address may be that of the person whose name and phone number a stranger has used.
+        let is_of_other = before.is_some_and(|before| {
+            record.created_at < before.created_at()
+                && !record.details.guest().has_email_of(&before.booker.guest)
+                && before.booker.guest_id == Some(record.id)
+        });
+        if ((is_erased && !is_of_other) || !record.is_edited)
+            && !has_other_reservation(turn, *guest, after.id)
+        {
             delete(turn, &record, None, now, events);
         } else {
             record.aliases.retain(|alias| alias.reservation != Some(after.id));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::users::{ManagerAlert, NotifyManagers};
-use domain::Hotel;
+use domain::{Hotel, StayMail};
 use group::Turn;
 
 use crate::Reservations;
@@ -38,6 +38,13 @@ pub(super) fn audit(turn: &mut Turn<'_, Reservations>, old: &Hotel, new: &Hotel)
     }
 }
 
+/// Whether a door code of the `old` version may still be in use.
+pub(super) fn has_keys_of(new: &Hotel, old: &Hotel) -> bool {
+    let keys = |hotel: &Hotel, language: &str| hotel.mail_text(StayMail::Keys, language).map(str::to_owned);
+    let mut languages = old.mail_texts.iter().map(|texts| &texts.language);
+    languages.all(|language| keys(old, language) == keys(new, language))
+}
+
 /// The details of the hotel in mails and their attachments.
 fn details(hotel: &Hotel) -> ([&String; 3], [&Option<String>; 6]) {
     let Hotel { name, address, city, postcode, email, phone, vat_id, invoicing, .. } = hotel;
@@ -61,9 +68,13 @@ fn directions(hotel: &Hotel) -> BTreeSet<&String> {
 }
 
 /// Whether a name is as long as a message, or has a domain or a long number: `pay.example`, `+44 20 7946 0000`.
-fn can_direct(name: &str) -> bool {
+pub(crate) fn can_direct(name: &str) -> bool {
     let is_label = |after_dot: &str| after_dot.starts_with(|first: char| first > '9');
+    // Browsers read these as dots too, but in Japanese they end a sentence without a space.
+    let is_latin =
+        |after_dot: &str| after_dot.starts_with(|first: char| matches!(first, 'A'..='z' | 'Ａ'..='ｚ'));
     name.chars().count() > 2 * NAME_CHARS_MAX
-        || name.split('.').skip(1).any(is_label)
-        || name.chars().filter(char::is_ascii_digit).count() >= NUMBER_DIGITS_MIN
+        || name.split(['.', '․', '﹒']).skip(1).any(is_label)
+        || name.split(['。', '．', '｡']).skip(1).any(is_latin)
+        || name.chars().filter(|one| matches!(one, '0'..='9' | '０'..='９')).count() >= NUMBER_DIGITS_MIN
 }

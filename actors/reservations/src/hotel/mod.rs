@@ -5,7 +5,7 @@ mod discontinue;
 pub(crate) mod emergency_mail;
 pub(crate) mod export;
 pub(crate) mod limits;
-mod mailed_texts;
+pub(crate) mod mailed_texts;
 pub(crate) mod put;
 pub(crate) mod queries;
 pub(crate) mod reindex;

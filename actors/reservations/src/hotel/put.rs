@@ -169,6 +169,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     log_acknowledgements(turn, found.as_ref().map(|row| &row.hotel), &hotel);
     if let Some(row) = &found {
         super::mailed_texts::audit(turn, &row.hotel, &hotel);
+        crate::relaxed::audit_settings(turn, &row.hotel, &hotel);
         crate::books::restart::follow_hotel(turn, &row.hotel, &hotel);
     }
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
@@ -193,6 +194,17 @@ fn begin_tax_change(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, version: u
     turn.schedule(turn.now(), Timer::Retax(hotel.id, version));
 }
 
+pub(crate) fn stop_mails(
+    turn: &mut Turn<'_, Reservations>,
+    request: &contracts::reservations::StopHotelMails,
+) {
+    let has_address =
+        |row: &HotelRow| row.hotel.email.as_ref().is_some_and(|email| request.address.matches(email));
+    if let Some(row) = turn.get(&HOTELS, &request.hotel).filter(has_address) {
+        write(turn, Hotel { email: None, emergency_list_time: None, ..row.hotel }, row.version + 1);
+    }
+}
+
 pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
     let hotel = Hotel { active: false, ..row.hotel };
     for room_type in &hotel.room_types {
@@ -203,7 +215,11 @@ pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
 
 /// Writes a new version of a hotel, and notifies search, the channels and the feed of events.
 fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
-    let row = HotelRow { version, updated_at: turn.now(), hotel };
+    let keys_changed_at = match turn.get(&HOTELS, &hotel.id) {
+        Some(old) if super::mailed_texts::has_keys_of(&hotel, &old.hotel) => old.keys_changed_at,
+        _ => clock::now(turn, hotel.id),
+    };
+    let row = HotelRow { version, updated_at: turn.now(), hotel, keys_changed_at };
     if version == 1 {
         // A new hotel has lost nothing.
         crate::books::losses::close(turn, row.hotel.id);

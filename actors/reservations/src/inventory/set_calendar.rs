@@ -15,8 +15,9 @@ use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
+use crate::money_log::is_given_away;
 use crate::state::{HOTELS, LAST_CALENDAR_CHANGE};
-use crate::{Reservations, access, clock, events};
+use crate::{Reservations, access, clock, events, relaxed};
 
 pub(crate) fn set_calendar(
     turn: &mut Turn<'_, Reservations>,
@@ -33,6 +34,19 @@ pub(crate) fn set_calendar(
     let (replaced, outcome) = apply(turn, &request)?;
     if request.is_dry_run {
         return Ok(outcome);
+    }
+    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?.hotel;
+    let gives_away = |edit: &CalendarEdit| {
+        let usual =
+            hotel.room_types.iter().find(|one| one.id == edit.room_type).and_then(relaxed::lowest_price);
+        edit.change
+            .prices
+            .iter()
+            .filter_map(|(_, price)| usual.zip(*price))
+            .any(|(usual, price)| is_given_away(usual, price))
+    };
+    if request.edits.iter().any(gives_away) {
+        relaxed::audit(turn, hotel.id);
     }
     calendar_history::record(turn, request, replaced);
     Ok(CalendarOutcome { version: outcome.version.wrapping_add(1), ..outcome })

@@ -4,7 +4,7 @@
 use contracts::reservations::{
     AccountEntry, AccountItem, COMPANY_INVOICE_LINES_MAX, CompanyInvoiced, CompanyRefusal, FolioLine,
     INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceLine, InvoiceStatus,
-    InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, Refusal, Reservation,
+    InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, RecordCompanyPayment, Refusal, Reservation,
 };
 use domain::text::is_blank;
 use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
@@ -29,8 +29,8 @@ const FOLIO_LINES_MAX: usize = 50_000;
 /// The maximum size of names, references and descriptions on all lines, in bytes. The PDF's limits allow this
 /// much.
 const TEXT_BYTES_MAX: usize = 600_000;
-/// The maximum number of guests named per reservation.
-const NAMES_MAX: usize = 3;
+/// More guests than this are named only on the first line of their reservation.
+pub(super) const REPEATED_NAMES_MAX: usize = 3;
 
 /// The charges of a new invoice.
 #[derive(Default)]
@@ -44,26 +44,73 @@ struct Charges {
     has_more: bool,
 }
 
+/// Records a payment. Where invoices are off, one that exceeds the open items is for the charges that are due, which are billed with it.
+pub(crate) fn record_payment(
+    turn: &mut Turn<'_, Reservations>,
+    request: RecordCompanyPayment,
+) -> Result<AccountEntry, Refusal> {
+    let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
+    let (company, refuses_excess) = (request.company, request.refuses_excess);
+    let bill = InvoiceCompany {
+        hotel: hotel.id,
+        company,
+        until: ledger.today,
+        reservation: None,
+        is_test: ledger.test_bank().is_some(),
+        letterhead: super::automatic::letterhead(turn, &hotel),
+    };
+    let unbilled = charges(turn, ledger, &bill).total;
+    if request.amount < 0 && unbilled > 0 {
+        let credit: i64 = ledger.open_items(turn, -1).iter().map(|credit| -credit.open()).sum();
+        if (credit.saturating_sub(unbilled) + 1..=credit).contains(&request.amount.saturating_abs()) {
+            return Err(CompanyRefusal::CreditCoversCharges.into());
+        }
+    }
+    if !hotel.invoicing.disabled || request.amount < 0 || unbilled <= 0 {
+        return payments::record(turn, request);
+    }
+    // A refusal drops these writes.
+    let mut payment = payments::record(turn, RecordCompanyPayment { refuses_excess: false, ..request })?;
+    if payment.open() < 0 && chain::require_numbers(turn, &hotel).is_ok() {
+        invoice_company(turn, &bill)?;
+        payment = ledger.entry(turn, payment.number)?;
+    }
+    if refuses_excess && payment.open() < 0 { Err(CompanyRefusal::Excess.into()) } else { Ok(payment) }
+}
+
+/// If the corrections exceed the new charges, as after a discount on the last stay, the invoices that they correct are replaced. The
+/// reply is the last credit note if no charge is left.
 pub(crate) fn invoice_company(
     turn: &mut Turn<'_, Reservations>,
     request: &InvoiceCompany,
 ) -> Result<InvoiceStatus, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
+    let (mut request, mut note) = (request.clone(), None);
+    let Charges { bookings, folio_lines, guests, mut draft, total, has_more } = loop {
+        let open = charges(turn, ledger, &request);
+        if open.total >= 0 {
+            break open;
+        }
+        let mut reservations = open.bookings.iter().filter_map(|booking| find(turn, booking.reservation));
+        let outdated = reservations.find_map(|reservation| {
+            reservation.outdated_company_invoice(Some(request.company)).map(|one| one.invoice.id)
+        });
+        let outdated =
+            outdated.and_then(|id| turn.get(&INVOICES, &id)).ok_or(CompanyRefusal::OnlyReversals)?;
+        request.until = request.until.max(outdated.content.stay.1);
+        request.reservation.take_if(|_| outdated.content.bookings.len() > 1);
+        note = Some(issue_credit_note(turn, outdated, request.company, None)?);
+    };
     let details = companies::find(turn, hotel.id, request.company)?.details;
-    let Charges { bookings, folio_lines, guests, mut draft, total, has_more } =
-        charges(turn, ledger, request);
     draft.fit(hotel.currency);
     let lines::Draft { lines, vat } = draft;
     let first = lines.iter().map(|line| line.dates.0).min();
     let last = lines.iter().map(|line| line.dates.1).max();
-    let stay = first.zip(last).ok_or(Refusal::NothingToInvoice)?;
-    if total < 0 {
-        return Err(CompanyRefusal::OnlyReversals.into());
-    }
-    if is_blank(&details.address) || is_blank(&details.city) {
+    let Some(stay) = first.zip(last) else { return note.ok_or(Refusal::NothingToInvoice) };
+    if !hotel.invoicing.disabled && (is_blank(&details.address) || is_blank(&details.city)) {
         return Err(CompanyRefusal::NoAddress.into());
     }
-    let seller = seller(&hotel)?;
+    chain::require_numbers(turn, &hotel)?;
     // No writes above this line, no refusals below it.
     // Commission is no payment, and staff decides whether it is offset or paid.
     let mut credits = ledger.open_items(turn, -1);
@@ -85,7 +132,7 @@ pub(crate) fn invoice_company(
         issued_on: ledger.today,
         due_on: ledger.today.plus_days(details.payment_days.into()),
         by: turn.caller().effective_subject().to_owned(),
-        seller,
+        seller: seller(&hotel),
         language: details.language.clone().or_else(|| hotel.language.clone()).unwrap_or_default(),
         stay,
         currency: hotel.currency,
@@ -101,11 +148,12 @@ pub(crate) fn invoice_company(
         bookings,
         has_more,
         form: contracts::reservations::InvoiceForm::Written,
+        is_bill: hotel.invoicing.disabled || hotel.vat_id.is_none(),
     };
     let recipient =
         Recipient { buyer: details.buyer(), guest_name: String::new(), guests, descriptions: Vec::new() };
     let invoice = chain::append(turn, &hotel, content, recipient);
-    addressee::mail_company(turn, request.company, &invoice.content);
+    addressee::mail_company(turn, request.company, &invoice);
     for (booking, numbers) in invoice.content.bookings.iter().zip(folio_lines) {
         // Read it again: saving the previous reservation may have changed its room.
         let Some(mut reservation) = find(turn, booking.reservation) else { continue };
@@ -150,6 +198,7 @@ pub(super) fn issue_credit_note(
     let entry = entry.filter(|entry| ledger.includes(entry.currency, entry.test_bank));
     let entry = entry.ok_or(CompanyRefusal::EntryClosed)?;
     let recipient = invoice.recipient.ok_or(Refusal::GuestErased)?;
+    chain::require_numbers(turn, &hotel)?;
     // No writes above this line, no refusals below it.
     let cancelled = invoice.content.reference();
     let content = InvoiceContent {
@@ -165,7 +214,7 @@ pub(super) fn issue_credit_note(
         ..invoice.content
     };
     let note = chain::append(turn, &hotel, content, recipient);
-    addressee::mail_company(turn, company, &note.content);
+    addressee::mail_company(turn, company, &note);
     mark_cancelled(turn, ledger, &note.content, cancelled.id);
     let entry = ledger.cancel(turn, entry, item(&note.content), None);
     Ok(status(note, Some(&entry)))
@@ -264,10 +313,12 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
     all
 }
 
-/// The approximate size of the text on a reservation's lines. Each line repeats the guests and the reference.
+/// The approximate size of the text on a reservation's lines. Each line repeats the reference, and a few guests.
 fn text_bytes(guests: &InvoicedGuests, lines: &[InvoiceLine]) -> usize {
-    let repeated: usize = guests.names.iter().chain(&guests.reference).map(String::len).sum();
-    lines.iter().map(|line| repeated + codec::encode(&line.item).len()).sum()
+    let names = guests.names.iter().map(String::len);
+    let repeated = names.clone().take(REPEATED_NAMES_MAX).sum::<usize>()
+        + guests.reference.as_ref().map_or(0, String::len);
+    names.sum::<usize>() + lines.iter().map(|line| repeated + codec::encode(&line.item).len()).sum::<usize>()
 }
 
 /// The guests of the rooms that these charges are for.
@@ -277,7 +328,7 @@ fn guests(reservation: &Reservation, charges: &[&FolioLine]) -> InvoicedGuests {
         let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == charge.stay);
         let name =
             stay.and_then(|(stay, _)| stay.guest_name.as_ref()).unwrap_or(&reservation.booker.guest.name);
-        if names.len() < NAMES_MAX && !names.contains(name) {
+        if !names.contains(name) {
             names.push(name.clone());
         }
     }

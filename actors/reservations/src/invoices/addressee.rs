@@ -1,7 +1,7 @@
 //! Decides who receives an invoice or credit note by email when it is issued, and queues that mail.
 
 use contracts::channels::ChannelPayment;
-use contracts::reservations::{GuestRecord, InvoiceContent, InvoiceForm, Payer, Reservation, Source};
+use contracts::reservations::{GuestRecord, Invoice, InvoiceForm, Payer, Reservation, Source};
 use domain::{CompanyId, GuestId};
 use group::Turn;
 use protocol::Timestamp;
@@ -40,11 +40,11 @@ pub(super) fn mail(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     payer: Payer,
-    content: &InvoiceContent,
+    invoice: &Invoice,
 ) -> Option<Timestamp> {
-    let hotel = reservation.hotel;
+    let (hotel, content) = (reservation.hotel, &invoice.content);
     let email = email_of(reservation, payer, content.form, |guest| turn.get(&GUESTS, &(hotel, guest)));
-    if !mail_limits::admits(turn, hotel, email.as_deref()) {
+    if !mail_limits::admits(turn, hotel, mail_limits::Wording::of_invoice(invoice), email.as_deref()) {
         reservation.correspondence.has_unsent_mail = true;
         return None;
     }
@@ -54,9 +54,10 @@ pub(super) fn mail(
 }
 
 /// Mails a company's new document. If it is held back, its first reservation shows that, and staff can send it from there.
-pub(super) fn mail_company(turn: &mut Turn<'_, Reservations>, company: CompanyId, content: &InvoiceContent) {
+pub(super) fn mail_company(turn: &mut Turn<'_, Reservations>, company: CompanyId, invoice: &Invoice) {
+    let content = &invoice.content;
     let email = turn.get(&COMPANIES, &(content.hotel, company)).and_then(|found| found.details.email);
-    if mail_limits::admits(turn, content.hotel, email.as_deref()) {
+    if mail_limits::admits(turn, content.hotel, mail_limits::Wording::of_invoice(invoice), email.as_deref()) {
         turn.effect(company.0, &Effect::MailInvoice { invoice: content.id });
     } else if let Some(booking) = content.bookings.first()
         && let Some(mut reservation) = turn.get(&RESERVATIONS, &booking.reservation)

@@ -29,6 +29,9 @@ pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize
         turn.scan(&INVOICES_DUE, &(id,), 1).pop().map(|(key, ())| key).filter(|key| key.1 < open_day)
     };
     let Some(hotel) = next(turn).and_then(|_| turn.get(&HOTELS, &id)).map(|row| row.hotel) else { return 0 };
+    if super::chain::require_numbers(turn, &hotel).is_err() {
+        return 0;
+    }
     let letterhead = letterhead(turn, &hotel);
     let mut done = 0;
     while let Some(key) = next(turn) {
@@ -124,7 +127,7 @@ fn write_all(
         let named =
             if named.is_none() && needs_address { registered_buyer(turn, reservation, payer) } else { named };
         let lacks_address = needs_address && named.is_none();
-        if lacks_address || InvoiceGap::of_seller(hotel).is_some() {
+        if lacks_address || reservation.gap_of_hotel(hotel).is_some() {
             let withheld = &mut reservation.billing.withheld_invoices;
             withheld.retain(|one| one.payer != payer);
             withheld.push(WithheldInvoice { payer, lacks_address });
@@ -149,6 +152,7 @@ fn write_all(
                 is_test: turn.get(&BANK, &0).is_some_and(BankMode::is_test),
                 letterhead: letterhead.to_owned(),
                 expect: None,
+                as_bill: false,
             };
             match write_invoice(turn, hotel, reservation, payer, request, form) {
                 Ok(_) => break,
@@ -185,7 +189,7 @@ fn replaced_buyer(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> O
 
 /// The letterhead for an automatic invoice. Only `search` has the logo, and a turn cannot query it, so this
 /// reuses the letterhead of the hotel's last document if that has a logo.
-fn letterhead(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> String {
+pub(super) fn letterhead(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> String {
     let last = turn.get(&LAST_INVOICE, &hotel.id).and_then(|last| {
         let id = turn.get(&INVOICE_SEQUENCE, &(hotel.id, last.sequence))?;
         turn.get(&LETTERHEADS, &(hotel.id, turn.get(&INVOICES, &id)?.content.letterhead))

@@ -57,7 +57,7 @@ pub(crate) fn title(content: &InvoiceContent) -> String {
     let locale = guest_texts::locale(&content.language);
     match content.form {
         _ if content.cancels.is_some() => text!(locale, "invoice-credit-note"),
-        _ if content.seller.vat_id.is_empty() => text!(locale, "invoice-bill"),
+        _ if content.is_bill || content.seller.vat_id.is_empty() => text!(locale, "invoice-bill"),
         InvoiceForm::Simplified => text!(locale, "invoice-simplified"),
         InvoiceForm::Written | InvoiceForm::Automatic => text!(locale, "invoice"),
     }
@@ -72,7 +72,7 @@ fn data(invoice: &Invoice) -> Value {
     let line = |Described { line, text, .. }: Described<'_>| {
         json!({
             "text": text, "from": line.dates.0.to_string(), "to": line.dates.1.to_string(),
-            "quantity": line.quantity, "net": line.net, "gross": line.gross, "percent": line.rate.map(Percent::to_f64),
+            "quantity": line.quantity, "net": if content.is_bill { line.gross } else { line.net }, "gross": line.gross, "percent": line.rate.map(Percent::to_f64),
         })
     };
     let locale = guest_texts::locale(&content.language);
@@ -104,10 +104,10 @@ fn data(invoice: &Invoice) -> Value {
         },
         "currency": content.currency.code(), "lines": described(invoice).into_iter().map(line).collect::<Vec<_>>(),
         "vat": content.vat.iter().map(vat).collect::<Vec<_>>(), "net": content.net(), "rounding": content.rounding(),
-        "vat_name": content.vat.iter().any(|vat| vat.rate.is_some()).then(|| vat_name(locale, &content.vat)),
+        "vat_name": (!content.is_bill && content.vat.iter().any(|vat| vat.rate.is_some())).then(|| vat_name(locale, &content.vat)),
         "subtotal": subtotal(content), "payments": content.payments.iter().map(payment).collect::<Vec<_>>(),
         "total": content.total, "paid": content.paid, "written_off": content.written_off, "due": content.due(),
-        "title": title(content),
+        "title": title(content), "is_bill": content.is_bill,
         // Private guests know the prices with VAT. The net amounts stay, as in the XML.
         "gross": (buyer.vat_id.is_none() && content.subject.company().is_none()).then(|| content.net() + content.vat_total()),
         "is_simplified": content.form == InvoiceForm::Simplified,
@@ -133,7 +133,7 @@ fn subtotal(content: &InvoiceContent) -> Option<Value> {
     let count = count.filter(|count| *count > 0 && content.bookings.len() <= 1)?;
     let net: i64 = content.lines[..count].iter().map(|line| line.net).sum();
     let gross: i64 = content.lines[..count].iter().map(|line| line.gross).sum();
-    Some(json!({ "lines": count, "net": net, "gross": gross }))
+    Some(json!({ "lines": count, "net": if content.is_bill { gross } else { net }, "gross": gross }))
 }
 
 /// The hotel's name for VAT. A name that contains a digit is skipped, because it refers to one rate.
@@ -194,12 +194,14 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
         .bookings
         .iter()
         .enumerate()
-        .flat_map(|booking| std::iter::repeat_n(booking, booking.1.lines as usize));
-    let worded = |line: &InvoiceLine, booking: Option<(usize, &InvoicedBooking)>| {
+        .flat_map(|(index, booking)| (0..booking.lines).map(move |nth| (index, booking, nth)));
+    let worded = |line: &InvoiceLine, booking: Option<(usize, &InvoicedBooking, u32)>| {
         let mut parts = Vec::new();
-        if let Some((index, booking)) = booking {
+        if let Some((index, booking, nth)) = booking {
             let guests = invoice.recipient.as_ref().and_then(|recipient| recipient.guests.get(index));
-            parts.extend(guests.map(|guests| guests.names.join(", ")));
+            let named =
+                guests.filter(|guests| nth == 0 || guests.names.len() <= super::account::REPEATED_NAMES_MAX);
+            parts.extend(named.map(|guests| guests.names.join(", ")));
             parts.push(BookingNumber::from(booking.reservation).to_string());
             parts.extend(guests.and_then(|guests| guests.reference.clone()));
         }
@@ -213,7 +215,7 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
         all.push(Described {
             line,
             text: stored.next().cloned().unwrap_or_else(|| worded(line, booking)),
-            reservation: booking.map(|(_, one)| one.reservation),
+            reservation: booking.map(|(_, one, _)| one.reservation),
         });
     }
     all

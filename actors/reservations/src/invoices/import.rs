@@ -127,6 +127,7 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
             updated_at: Default::default(),
             mailed_at: None,
             credit_note_mailed_at: None,
+            is_bill: content.is_bill,
         }),
     }
     Ok(())

@@ -40,7 +40,12 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         }
     }
     let end = |last: LastInvoice| {
-        (last.sequence, last.hash, [last.real, last.test].map(|number| number.map(|number| number.position)))
+        (
+            last.sequence,
+            last.hash,
+            [last.real, last.test, last.real_bill, last.test_bill]
+                .map(|number| number.map(|number| number.position)),
+        )
     };
     for (hotel, last) in view.all(&LAST_INVOICE) {
         if ends.remove(&hotel).map(end) != Some(end(last)) {

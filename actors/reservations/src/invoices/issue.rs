@@ -2,8 +2,8 @@
 
 use contracts::reservations::{
     Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, Invoice,
-    InvoiceContent, InvoiceForm, InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote, IssueInvoice,
-    Payer, PostalAddress, Recipient, Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
+    InvoiceContent, InvoiceForm, InvoiceGap, InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote,
+    IssueInvoice, Payer, PostalAddress, Recipient, Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
 };
 use contracts::scope;
 use domain::text::is_language_tag;
@@ -31,9 +31,18 @@ pub(crate) fn issue_invoice(
     }
     check(&request, &reservation, form).map_err(Refusal::Invalid)?;
     let payer = payer(&request, &reservation)?;
+    // If the invoice is refused, these credit notes are rolled back too.
     if form == InvoiceForm::Written {
-        // If the invoice is refused, these credit notes are rolled back too.
         cancel_simplified(turn, &hotel, &mut reservation, payer, request.lines.as_deref(), form)?;
+    }
+    // Without a tax number, a further bill has the new charges, unless staff names the old ones.
+    if hotel.vat_id.is_some() || request.lines.is_some() {
+        let bills = reservation
+            .valid_invoices()
+            .filter(|one| one.is_bill && reservation.payer_of_invoice(one) == payer);
+        for bill in with_lines(bills, request.lines.as_deref()) {
+            write_credit_note(turn, &hotel, &mut reservation, bill, InvoiceForm::Written)?;
+        }
     }
     let invoice = write_invoice(turn, &hotel, &mut reservation, payer, request, form)?;
     let now = invoice.content.issued_at;
@@ -64,7 +73,18 @@ pub(super) fn write_invoice(
     if !(min..=max).contains(&paid) || (request.paid.is_some() && paid % currency.rounding_increment() != 0) {
         return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
     }
-    let seller = seller(hotel)?;
+    if hotel.invoicing.disabled {
+        return Err(Refusal::InvoicesDisabled);
+    }
+    let gap = InvoiceGap::without_buyer(hotel, total, currency).filter(|_| form == InvoiceForm::Simplified);
+    // An erased guest can be given no address.
+    let is_bill = request.as_bill
+        || hotel.vat_id.is_none()
+        || (gap.is_some() && reservation.booker.erased_at.is_some());
+    if let Some(InvoiceGap::Address { limit }) = gap.filter(|_| !is_bill) {
+        return Err(Refusal::NeedsBuyer { limit });
+    }
+    chain::require_numbers(turn, hotel)?;
     let written_off = reservation.uninvoiced_write_offs(payer).min(total - paid);
     let (indexes, payments): (Vec<_>, Vec<_>) =
         paid_part::of_payer(reservation, payer, &charges, paid).into_iter().unzip();
@@ -93,7 +113,7 @@ pub(super) fn write_invoice(
         issued_on,
         due_on: issued_on.plus_days(if paid + written_off < total { days.into() } else { 0 }),
         by: author(turn, form),
-        seller,
+        seller: seller(hotel),
         language: request.language.unwrap_or_else(|| language_of(reservation, hotel).to_owned()),
         stay: stay_of(reservation, payer),
         currency,
@@ -109,6 +129,7 @@ pub(super) fn write_invoice(
         bookings: Vec::new(),
         has_more: false,
         form,
+        is_bill,
     };
     let guest_name = if form == InvoiceForm::Simplified { "" } else { reservation.name_of_payer(payer) };
     let recipient = Recipient {
@@ -118,7 +139,7 @@ pub(super) fn write_invoice(
         descriptions: Vec::new(),
     };
     let invoice = chain::append(turn, hotel, content, recipient);
-    let mailed_at = super::addressee::mail(turn, reservation, payer, &invoice.content);
+    let mailed_at = super::addressee::mail(turn, reservation, payer, &invoice);
     reservation.billing.withheld_invoices.retain(|one| one.payer != payer);
     reservation.billing.invoices.push(Invoiced {
         invoice: invoice.content.reference(),
@@ -135,6 +156,7 @@ pub(super) fn write_invoice(
         updated_at: Default::default(),
         mailed_at,
         credit_note_mailed_at: None,
+        is_bill,
     });
     Ok(invoice)
 }
@@ -182,12 +204,16 @@ pub(super) fn cancel_simplified(
     lines: Option<&[u32]>,
     form: InvoiceForm,
 ) -> Result<(), Refusal> {
-    let is_replaced = |one: &&Invoiced| {
+    let replaced = with_lines(reservation.simplified_invoices(payer), lines);
+    replaced.into_iter().try_for_each(|id| write_credit_note(turn, hotel, reservation, id, form).map(drop))
+}
+
+/// The documents with one of the `lines`, or else all.
+fn with_lines<'a>(documents: impl Iterator<Item = &'a Invoiced>, lines: Option<&[u32]>) -> Vec<InvoiceId> {
+    let has_line = |one: &&Invoiced| {
         lines.is_none_or(|lines| lines.iter().any(|number| one.lines.binary_search(number).is_ok()))
     };
-    let replaced: Vec<_> =
-        reservation.simplified_invoices(payer).filter(is_replaced).map(|one| one.invoice.id).collect();
-    replaced.into_iter().try_for_each(|id| write_credit_note(turn, hotel, reservation, id, form).map(drop))
+    documents.filter(has_line).map(|one| one.invoice.id).collect()
 }
 
 /// Credits a valid invoice. The caller saves the reservation. `form` only determines whether a member of
@@ -205,6 +231,7 @@ pub(super) fn write_credit_note(
     // A simplified invoice names nobody, so it can be cancelled after an erasure too.
     let nobody = (invoice.content.form == InvoiceForm::Simplified).then(Recipient::default);
     let recipient = invoice.recipient.or(nobody).ok_or(Refusal::GuestErased)?;
+    chain::require_numbers(turn, hotel)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
     let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
@@ -223,7 +250,7 @@ pub(super) fn write_credit_note(
     let note = chain::append(turn, hotel, content, recipient);
     let payer = reservation.payer_of_invoice(&reservation.billing.invoices[index]);
     reservation.billing.invoices[index].credit_note_mailed_at =
-        super::addressee::mail(turn, reservation, payer, &note.content);
+        super::addressee::mail(turn, reservation, payer, &note);
     reservation.billing.invoices[index].credit_note = Some(note.content.reference());
     if reservation.billing.invoices[index].is_on_account {
         // The guest owes this amount again, but collection is delayed because a corrected invoice usually
@@ -300,18 +327,15 @@ fn charges<'a>(
     Ok(open.into_iter().unzip())
 }
 
-pub(super) fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
-    if hotel.invoicing.disabled {
-        return Err(Refusal::InvoicesDisabled);
-    }
-    Ok(Seller {
+pub(super) fn seller(hotel: &Hotel) -> Seller {
+    Seller {
         trading_name: hotel.name.clone(),
         address: address_of(hotel),
         vat_id: hotel.vat_id.clone().unwrap_or_default(),
         email: hotel.email.clone(),
         phone: hotel.phone.clone(),
         invoicing: hotel.invoicing.clone(),
-    })
+    }
 }
 
 pub(super) fn address_of(hotel: &Hotel) -> PostalAddress {

@@ -67,7 +67,9 @@ pub(crate) fn read(view: &View<'_>, hotel: &Hotel, locale: Locale) -> EmergencyL
         let row = |stay: &ListedStay| {
             let number = phone(view, &mut reader, hotel, stay);
             phones.extend(number.clone());
-            stay_row(locale, stay, number.as_deref())
+            let mut row = stay_row(locale, stay, number.as_deref());
+            row["card_charge"] = card_charge(&mut reader, stay, hotel, now).into();
+            row
         };
         let stays: Vec<_> = stays.iter().map(row).collect();
         json!({"title": title, "stays": stays})
@@ -91,6 +93,20 @@ fn phone(view: &View<'_>, reader: &mut Reader<'_>, hotel: &Hotel, stay: &ListedS
     } else {
         recorded().or_else(|| booker.guest.phone.clone())
     }
+}
+
+/// The next amount that the server will take from the saved card. It does so also while the hotel cannot reach it.
+fn card_charge(
+    reader: &mut Reader<'_>,
+    stay: &ListedStay,
+    hotel: &Hotel,
+    now: protocol::Timestamp,
+) -> Option<Value> {
+    let reservation = reader.reservation(stay.occupant.reservation)?;
+    reservation.dues.card.as_ref()?;
+    let charge = *reservation.scheduled_charges(now).first()?;
+    let date = zone::today(&zone::named(&hotel.time_zone), charge.at);
+    Some(json!({"amount": charge.amount, "currency": reservation.currency.code(), "date": date.to_string()}))
 }
 
 fn stay_row(locale: Locale, stay: &ListedStay, phone: Option<&str>) -> Value {

@@ -133,6 +133,12 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     tasks.extend(view.scan(&DISPUTED, &prefix).map(|((_, id), ())| (AuditTask::Dispute, id, None)));
     let unsent = view.scan(&crate::indexes::UNSENT_MAILS, &prefix);
     tasks.extend(unsent.map(|((_, id), ())| (AuditTask::UnsentMail, id, None)));
+    let keys_changed_at = view.get(&crate::state::HOTELS, &hotel.id).map(|row| row.keys_changed_at);
+    let exposed = view
+        .scan_back(&crate::indexes::EXPOSED_KEYS, &prefix)
+        .take_while(|((_, until, _), _)| *until >= today);
+    let exposed = exposed.filter(|(_, sent_at)| Some(*sent_at) >= keys_changed_at);
+    tasks.extend(exposed.map(|((.., id), _)| (AuditTask::KeysExposed, id, None)));
     let uninvoiced = missing_invoices::overdue(view, hotel, None, usize::MAX);
     tasks.extend(uninvoiced.into_iter().map(|at| (AuditTask::MissingInvoice, at.reservation, None)));
     let cards = view.scan(&VIRTUAL_CARDS, &prefix).take_while(|((_, from, _), ())| *from <= today);
@@ -170,6 +176,10 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let enquiries = crate::booking::sale::enquiries::waiting(view, hotel.id).len() as u32;
     let waiting_messages = view.scan(&crate::state::WAITING_MESSAGES, &prefix).count() as u32;
     let loss = crate::lost_period::of_hotel(view, hotel.id);
+    let lacks_doors = |room_type: &domain::RoomType| {
+        let doors = view.get(&crate::room_state::ROOM_COUNTS, &(hotel.id, room_type.id))? as u32;
+        (1..room_type.rooms).contains(&doors).then_some((room_type.id, doors))
+    };
     let surge = crate::booking::sale::surge::of_hotel(view, hotel.id, today);
     NightAudit {
         today,
@@ -181,5 +191,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         overbookings,
         feed_tasks,
         loss,
+        untaxed_from: hotel.untaxed_from(today).filter(|_| hotel.active),
+        missing_doors: hotel.room_types.iter().filter(|one| one.active).filter_map(lacks_doors).collect(),
     }
 }

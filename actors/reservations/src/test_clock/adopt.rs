@@ -109,7 +109,11 @@ fn bookings(
         collect::schedule(turn, &found, clock.now);
         register::schedule(turn, &found);
         crate::events::stays::schedule_moves(turn, None, &found);
-        if let Some(at) = found.refund_due_at().filter(|_| found.dates().check_in() <= today) {
+        if let Some(at) = found
+            .refund_due_at()
+            .filter(|_| found.dates().check_in() <= today)
+            .or(found.billing.refund_due_at)
+        {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }
     }

@@ -193,6 +193,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::CreditInvoices(_)
             | Timer::MailConfirmation(_)
             | Timer::EndLostPeriod
+            | Timer::CloseQuietGaps(_)
             | Timer::Reindex(_)
             | Timer::Retax(..)
             | Timer::Midnight(_)

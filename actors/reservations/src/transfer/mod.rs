@@ -49,6 +49,7 @@ fn detach(reservation: &mut Reservation) {
     reservation.dues.collection = reservation.payment_request().map(Collection::Requested);
     reservation.billing.company_invoices.clear();
     reservation.billing.settled.clear();
+    reservation.changes.cancelled_rooms.clear();
     // On the other server, a provisional id can belong to another stay.
     reservation.origin.portal.iter_mut().for_each(|record| record.former_sources.clear());
     (reservation.dues.card, reservation.dues.mandate, reservation.dues.open_payment) = (None, None, None);

@@ -371,7 +371,7 @@ pub fn cancel(
     caller: &Principal,
     reservation: ReservationId,
 ) -> Result<Reservation, Refusal> {
-    bench.call(caller, Cancel { reservation, expect: None, penalty: None })
+    bench.call(caller, Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false })
 }
 
 /// A paid reservation of one double.

@@ -40,7 +40,7 @@ pub use device::{
 };
 pub use hotel_client::{
     CLIENT_NAME_CHARS_MAX, CreateHotelClient, HOTEL_CLIENTS_MAX, ListHotelClients, NewHotelClient,
-    RevokeHotelClient, is_for_hotel_clients,
+    RevokeClientsOf, RevokeHotelClient, TakeOverHotelClient, is_for_hotel_clients,
 };
 pub use invalid::{InvalidField, InvalidGrant, InvalidRedirect};
 pub use key::{
@@ -183,6 +183,8 @@ protocol::contract! {
         PutSealed,
         CreateHotelClient,
         RevokeHotelClient,
+        TakeOverHotelClient,
+        RevokeClientsOf,
     }
 
     /// Replies to commands, stored by position.

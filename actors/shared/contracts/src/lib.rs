@@ -14,6 +14,7 @@
 pub mod auth;
 pub mod channels;
 pub mod events;
+pub mod gap;
 mod invoice_address;
 mod managed;
 pub mod payment_input;

@@ -16,6 +16,9 @@ pub struct RefundTerms {
     /// How staff pays out a payment that the hotel has taken itself or has imported: not `card`. By default the payment's own method.
     #[input(Option<MethodCode>)]
     pub payment_method: Option<String>,
+    /// Confirms a payout of more cash than the cash book has.
+    #[input(sparse)]
+    pub allow_overdraft: bool,
 }
 
 /// Why a payment is voided.

@@ -9,6 +9,7 @@ mod finding;
 mod imported;
 mod invalid;
 mod lost_booking;
+mod numbering;
 mod payable;
 mod payment;
 mod privacy;
@@ -42,6 +43,7 @@ pub use invalid::InvalidField;
 pub use lost_booking::{
     BookedAgain, BookedRooms, HoldLostRooms, ListLostBookings, LostBookings, SALES_WAIT_SECS,
 };
+pub use numbering::{GetLastReceipt, Pulse, ResumeReceipts};
 pub use payable::{NotPayable, Payable, rooms_text};
 pub use payment::{
     Attention, AwaitPayment, CancelPayment, Failure, GetPayment, GuestReturned, ListChangedPayments,
@@ -119,6 +121,8 @@ protocol::contract! {
         BookedAgain,
         HoldDeleted,
         HastenVacuum,
+        Pulse,
+        ResumeReceipts,
     }
 
     /// The replies to commands.
@@ -159,6 +163,7 @@ protocol::contract! {
         FindIntentPayments,
         ListHotelFindings,
         ListLostBookings,
+        GetLastReceipt,
     }
 
     /// The replies to queries.
@@ -187,6 +192,7 @@ protocol::contract! {
         HotelFindings(Vec<FindingDetails>),
         Awaited(Option<Payment>),
         LostBookings(LostBookings),
+        LastReceipt(Option<String>),
     }
 }
 

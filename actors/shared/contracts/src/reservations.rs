@@ -196,7 +196,7 @@ pub use feed::{
 pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure, Statistic};
 pub use folio::{Folio, FolioItem, FolioLine, LineReference};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
-pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund};
+pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund, PreparedRefund};
 pub use guest_record::{
     ALIASES_MAX, AddGuestNote, ChangedGuest, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote,
     GuestPage, GuestPosition, GuestRecord, IMPORTED_NAME, ListChangedGuests, ListGuestReservations,
@@ -234,7 +234,9 @@ pub use journal::{
 pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
-pub use lost_period::{CloseLostPeriod, HotelLoss, ReportLoss};
+pub use lost_period::{
+    AwaitNumbers, CloseLostPeriod, HeldCharge, HotelLoss, Pulse, ReportLoss, ReportMissingData,
+};
 pub use mandate::Mandate;
 pub use message::{
     GuestMessage, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal, MessageStatus,
@@ -278,7 +280,7 @@ pub use posting_input::{
 pub use privacy::{
     BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
     FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
-    RequestVacuum, RetentionPosition,
+    RequestVacuum, RetentionPosition, StopHotelMails,
 };
 pub use received::{PaymentOutcome, ReceivedPayment, Refund, RefundStatus};
 pub use reconciliation::{
@@ -293,7 +295,7 @@ pub use register::{
     RegisteredPerson, Registration, RegistrationForms, Sex,
 };
 pub use registered::{FindRegistered, FoundPerson, RegisteredPage};
-pub use reinstate::{NotReinstatable, REINSTATEMENTS_MAX, Reinstate};
+pub use reinstate::{CancelledRoom, NotReinstatable, REINSTATEMENTS_MAX, Reinstate, ReinstateRoom};
 pub use report::{
     AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, GroupFigures, NightAudit, Overbooking,
     PICK_UP_DAYS, PaymentFigures, PaymentKind, Performance, Report, ReportDay, TaxFigures, TouristTaxFigures,
@@ -483,6 +485,11 @@ protocol::contract! {
         CloseFault,
         PostMinibar,
         UndoMinibar,
+        Pulse,
+        AwaitNumbers,
+        ReportMissingData,
+        ReinstateRoom,
+        StopHotelMails,
     }
 
     /// The replies to commands.
@@ -514,6 +521,7 @@ protocol::contract! {
         SentEnquiry(SentEnquiry),
         NoteIndex(u32),
         CalendarOutcome(CalendarOutcome),
+        PreparedRefund(PreparedRefund),
     }
 
     /// Queries.

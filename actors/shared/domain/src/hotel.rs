@@ -179,6 +179,9 @@ pub struct Hotel {
     /// security log. A change of the country clears the list. Omitted if it is empty.
     #[input(List<FiscalFeature, 0, 2>, sparse, kept)]
     pub acknowledged_uncertified: Vec<FiscalFeature>,
+    /// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
+    #[input(sparse, kept)]
+    pub without_vat: bool,
 }
 
 /// Whether a hotel records payments in cash: `on` or `off`.

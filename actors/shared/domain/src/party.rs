@@ -100,3 +100,8 @@ pub fn check_children(guests: u32, children: &[u8]) -> Result<(), PartyError> {
 pub const fn default_guests(rooms: u32) -> u32 {
     if rooms > 2 { rooms } else { 2 }
 }
+
+/// The guests who have a share of the meals in a night's price: all but children under 2, who stay free.
+pub fn diners(guests: u32, children: &[u8]) -> i64 {
+    guests.saturating_sub(children.iter().filter(|age| **age < 2).count() as u32).into()
+}

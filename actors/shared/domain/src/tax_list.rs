@@ -1,9 +1,10 @@
 //! A hotel's list of taxes, which has those of its nights and those of other charges.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::iter::successors;
 
-use crate::{Extra, ExtraTax, Hotel, Percent, TaxKind, TaxRule};
+use crate::{Date, Extra, ExtraTax, Hotel, Percent, TaxKind, TaxRule};
 
 impl Hotel {
     /// The most percentage taxes on nights.
@@ -43,18 +44,48 @@ impl Hotel {
             || earlier.extras.iter().any(|extra| self.tax_of_booked(extra) != extra.tax)
     }
 
-    /// The tax of a charge that is posted with this rate: a VAT, or else a sales tax. Those for other charges come before those of nights.
-    pub fn tax_of_charge(&self, rate: Percent) -> Option<&TaxRule> {
-        let fits = |tax: &&TaxRule| tax.rate == rate && matches!(tax.kind, TaxKind::Vat | TaxKind::Sales);
+    /// Whether the hotel has said which tax is due on a night: a VAT, a sales tax where it has no VAT at all, or none.
+    pub fn has_tax_decision(&self, night: Date) -> bool {
+        let has_vat = self.night_taxes().any(|tax| tax.kind == TaxKind::Vat);
+        let kind = if has_vat { TaxKind::Vat } else { TaxKind::Sales };
+        let decides = |tax: &TaxRule| {
+            tax.kind == kind && tax.applies_to != crate::PricePart::Meals && tax.is_valid(night)
+        };
+        self.without_vat || self.night_taxes().any(decides)
+    }
+
+    /// The first night from `today` on without a [decision](Self::has_tax_decision).
+    pub fn untaxed_from(&self, today: Date) -> Option<Date> {
+        let ends = self.night_taxes().filter_map(|tax| Some(tax.valid_until?.plus_days(1)));
+        ends.chain([today]).filter(|night| *night >= today && !self.has_tax_decision(*night)).min()
+    }
+
+    /// The hotel for a reservation that continues a stay: the earlier `nights` count towards the limits of its tourist taxes.
+    pub fn after_nights(&self, nights: u16) -> Cow<'_, Self> {
+        let mut hotel = Cow::Borrowed(self);
+        if nights > 0 {
+            for max in hotel.to_mut().tourist_taxes.iter_mut().filter_map(|tax| tax.nights_max.as_mut()) {
+                *max = max.saturating_sub(nights);
+            }
+        }
+        hotel
+    }
+
+    /// The tax of a charge that is posted on `date` with this rate: a VAT, or else a sales tax. Those for other charges come before those
+    /// of nights.
+    pub fn tax_of_charge(&self, rate: Percent, date: Date) -> Option<&TaxRule> {
+        let fits = |tax: &&TaxRule| {
+            tax.rate == rate && tax.is_valid(date) && matches!(tax.kind, TaxKind::Vat | TaxKind::Sales)
+        };
         self.taxes.iter().filter(fits).min_by_key(|tax| (tax.kind, tax.is_for_nights()))
     }
 
     /// The rates above 0 that have a [tax of a charge](Self::tax_of_charge), in ascending order.
-    pub fn rates_of_charges(&self) -> Vec<Percent> {
+    pub fn rates_of_charges(&self, date: Date) -> Vec<Percent> {
         let rates: BTreeSet<_> = self.taxes.iter().map(|tax| tax.rate).collect();
         rates
             .into_iter()
-            .filter(|rate| rate.millionths() > 0 && self.tax_of_charge(*rate).is_some())
+            .filter(|rate| rate.millionths() > 0 && self.tax_of_charge(*rate, date).is_some())
             .collect()
     }
 }

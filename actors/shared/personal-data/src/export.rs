@@ -248,7 +248,8 @@ impl PersonalData {
             is_own,
             leaves_others: _,
             mut guests,
-            reservations,
+            mut reservations,
+            made_for_others,
             mut payments,
             stray_payments,
             reviews,
@@ -268,6 +269,7 @@ impl PersonalData {
             staff_names,
             ..
         } = subject;
+        reservations.extend(made_for_others.into_iter().map(as_booker_sees_it));
         let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
         let (own, others): (Vec<_>, Vec<_>) = own.into_iter().partition(GuestReservation::is_own);
         payments.extend(stray_payments);
@@ -307,6 +309,16 @@ impl Export {
     pub fn to_json_file(&self) -> String {
         format!("{:#}\n", self.to_json().unwrap_or_default())
     }
+}
+
+/// Without the guest's entries in the register, and without staff's words.
+fn as_booker_sees_it(mut found: GuestReservation) -> GuestReservation {
+    found.register.clear();
+    found.reservation.correspondence.notes.clear();
+    found.reservation.correspondence.messages.clear();
+    found.reservation.folio.lines.iter_mut().for_each(|line| line.reason = None);
+    found.invoices.clear();
+    found
 }
 
 fn money(money: domain::Money) -> Money {

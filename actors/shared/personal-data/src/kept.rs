@@ -65,7 +65,7 @@ pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
         ));
     }
     if !records.is_empty() {
-        kept.push(Kept::new(KeptKind::Backups, "Copies in earlier backups, until these are deleted"));
+        kept.push(Kept::new(KeptKind::Backups, "Copies in earlier backups, and in any damaged files that `auberge doctor` names, until these are deleted"));
     }
     kept
 }

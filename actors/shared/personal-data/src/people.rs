@@ -51,40 +51,40 @@ impl Records {
         self.subject.account = None;
         self.subject.invitations.clear();
         self.subject.is_pending_address = false;
-        self.keep_only(name);
+        self.keep_only(name_keys(name));
     }
 
-    /// For a user's own request: leaves out the other people at the address, unless the user has booked for them. If nobody there has
-    /// the account's name, the request is that of the mailbox, and covers them all.
+    /// For a user's own request: leaves out everybody who does not have the account's name. If several people use the address, a name
+    /// that was changed afterwards proves nothing.
     pub(crate) fn pick_owner(&mut self) {
-        let Some(name) = self.subject.account.as_ref().map(|account| account.name.clone()) else { return };
-        let own = name_keys(&name);
-        let is_there = self.guests.iter().any(|found| !keys_of(&found.record).is_disjoint(&own))
-            || self.other_names().into_iter().any(|other| !name_keys(other).is_disjoint(&own));
-        if is_there && self.people().len() > 1 {
-            let count = |all: &Self| {
-                let Self { guests, reservations, stray_payments, messages, enquiries, .. } = all;
-                guests.len() + reservations.len() + stray_payments.len() + messages.len() + enquiries.len()
-            };
-            let before = count(self);
-            self.keep_only(&name);
-            self.leaves_others = count(self) < before;
+        let Some(account) = self.subject.account.clone() else { return };
+        let user = account.id.to_string();
+        let count = |all: &Self| {
+            let Self { guests, reservations, stray_payments, messages, enquiries, .. } = all;
+            guests.len() + reservations.len() + stray_payments.len() + messages.len() + enquiries.len()
+        };
+        let before = count(self);
+        let mut made: Vec<_> =
+            self.reservations().filter(|found| found.reservation.booker.owner.is(&user)).cloned().collect();
+        // Whoever books while signed in may give more of the name than the account has, or less.
+        let spellings = made.iter().map(|found| &found.reservation.booker.guest.name);
+        let spellings =
+            spellings.filter(|name| has_words(name, &account.name) || has_words(&account.name, name));
+        let mut keys: BTreeSet<_> =
+            spellings.chain([&account.name]).flat_map(|name| name_keys(name)).collect();
+        if self.subject.is_renamed && self.people().len() > 1 {
+            keys.clear();
         }
+        self.keep_only(keys);
+        self.leaves_others = count(self) < before;
+        let kept = self.reservation_ids();
+        made.retain(|found| !kept.contains(&found.reservation.id));
+        self.made_for_others = made;
     }
 
-    fn keep_only(&mut self, name: &str) {
+    fn keep_only(&mut self, mut keys: BTreeSet<String>) {
         let (all_records, all_bookings) = (self.record_ids(), self.reservation_ids());
-        let user = self.user().map(|user| user.to_string());
-        let mut keys = name_keys(name);
-        // A record that has only the user's own bookings is theirs, however it spells the name.
-        let bookers = self.reservations.iter().map(|found| &found.reservation.booker);
-        let (own, others): (Vec<_>, Vec<_>) =
-            bookers.partition(|booker| user.as_ref().is_some_and(|user| booker.owner.is(user)));
-        let is_users = |id: GuestId| {
-            own.iter().any(|one| one.guest_id == Some(id))
-                && others.iter().all(|one| one.guest_id != Some(id))
-        };
-        self.guests.retain(|found| !keys_of(&found.record).is_disjoint(&keys) || is_users(found.record.id));
+        self.guests.retain(|found| !keys_of(&found.record).is_disjoint(&keys));
         keys.extend(self.guests.iter().flat_map(|found| keys_of(&found.record)));
         let has_name = |name: &str| !name_keys(name).is_disjoint(&keys);
         let records = self.record_ids();
@@ -92,7 +92,8 @@ impl Records {
             let booker = &found.reservation.booker;
             let record = booker.guest_id.filter(|id| all_records.contains(id));
             record.map_or_else(|| has_name(&booker.guest.name), |id| records.contains(&id))
-                || user.as_ref().is_some_and(|user| booker.owner.is(user))
+// Only the address is erased from it.
+|| (found.is_former && self.is_own)
         });
         let bookings = self.reservation_ids();
         // A payment or a message goes with its booking, and by its own name only if that was not found.
@@ -146,6 +147,10 @@ pub(crate) fn own_registrations(found: &GuestReservation) -> Vec<Registration> {
 
 /// Whether `full` has all words of `name`. One word is not enough, because a family shares it.
 fn is_part_of(name: &str, full: &str) -> bool {
+    typed(name).len() > 1 && has_words(full, name)
+}
+
+fn has_words(full: &str, name: &str) -> bool {
     let (words, all) = (typed(name), indexed(full));
-    words.len() > 1 && words.iter().all(|spellings| spellings.iter().any(|word| all.contains(word)))
+    !words.is_empty() && words.iter().all(|spellings| spellings.iter().any(|word| all.contains(word)))
 }

@@ -27,6 +27,8 @@ pub struct Records {
     pub(crate) guests: Vec<FoundGuest>,
     /// The oldest first.
     pub(crate) reservations: Vec<GuestReservation>,
+    /// The bookings that the account has made for other people. Its export shows them as its pages do, and its erasure leaves them.
+    pub(crate) made_for_others: Vec<GuestReservation>,
     /// The payments of those reservations. In those of other people, only the person's own.
     pub(crate) payments: Vec<GuestPayment>,
     /// The other payments that were made under the address.
@@ -113,6 +115,7 @@ impl PersonalData {
             leaves_others: false,
             guests: Vec::new(),
             reservations: Vec::new(),
+            made_for_others: Vec::new(),
             payments: Vec::new(),
             stray_payments: Vec::new(),
             reviews: Vec::new(),

@@ -6,7 +6,7 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, MoveCredit, PaymentOpening, PrepareRefund,
-    RecordPayment, Refusal, StartPayment,
+    PreparedRefund, RecordPayment, Refusal, ReverseLine, StartPayment,
 };
 use domain::{PaymentId, RefundId, ReservationId};
 use edge::ClientAddress;
@@ -97,6 +97,7 @@ pub struct RefundChoice {
     pub lines: Vec<u32>,
     /// The version of the payment that the choice was made for.
     pub expect: Option<u64>,
+    pub allows_overdraft: bool,
 }
 
 /// Makes a refund for staff, after the discount for any goodwill, and waits until the folio shows it. Each step is a command under the
@@ -111,16 +112,32 @@ pub async fn refund(
     choice: RefundChoice,
 ) -> Result<RefundId, RefundFailure> {
     check_method(client, call, request.payment, request.method).await?;
+    let mut discounts = Vec::new();
     let mut attempt = 1;
     loop {
         let own = call.part(&format!("attempt {attempt}"));
-        match try_refund(client, &own, request.clone(), choice.clone()).await {
+        match try_refund(client, &own, request.clone(), choice.clone(), &mut discounts).await {
             Err(RefundFailure::Payments(Failure::Refused(payments::Refusal::Changed)))
                 if choice.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
             {
                 attempt += 1;
             }
-            outcome => return outcome,
+            // Without an answer the refund may have been made, and a retry continues.
+            outcome @ (Ok(_)
+            | Err(
+                RefundFailure::Payments(Failure::Unavailable(_))
+                | RefundFailure::Reservations(Failure::Unavailable(_)),
+            )) => return outcome,
+            refused => {
+                for (reservation, line) in discounts {
+                    let reversal = ReverseLine { reservation, line, reason: None, expect: None };
+                    client
+                        .call(&call.part(&format!("reversal {line}")), reversal)
+                        .await
+                        .map_err(RefundFailure::Reservations)?;
+                }
+                return refused;
+            }
         }
     }
 }
@@ -133,9 +150,10 @@ async fn try_refund(
     call: &Call,
     request: RequestRefund,
     choice: RefundChoice,
+    discounts: &mut Vec<(domain::ReservationId, u32)>,
 ) -> Result<RefundId, RefundFailure> {
     let RequestRefund { payment, amount, method, .. } = request;
-    let RefundChoice { beyond_credit, lines, expect } = choice;
+    let RefundChoice { beyond_credit, lines, expect, allows_overdraft } = choice;
     let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await;
     let checked = checked.map_err(RefundFailure::Payments)?;
     let Refundable { reservation, is_booked, left, others, .. } = checked.clone();
@@ -144,9 +162,21 @@ async fn try_refund(
         return client.call(call, request).await.map_err(RefundFailure::Payments);
     }
     let reason = Some(request.reason.clone()).filter(|reason| !reason.trim().is_empty());
-    let prepare =
-        PrepareRefund { reservation, payment, amount, left, others, method, beyond_credit, lines, reason };
-    let amount = client.call(call, prepare).await.map_err(RefundFailure::Reservations)?;
+    let prepare = PrepareRefund {
+        reservation,
+        payment,
+        amount,
+        left,
+        others,
+        method,
+        beyond_credit,
+        lines,
+        reason,
+        allows_overdraft,
+    };
+    let PreparedRefund { amount, discount } =
+        client.call(call, prepare).await.map_err(RefundFailure::Reservations)?;
+    discounts.extend(discount.map(|line| (reservation, line)));
     let request = RequestRefund { amount: Some(amount), ..request };
     let refund = client.call(call, request).await.map_err(RefundFailure::Payments)?;
     await_folio(client, call, reservation, payment, left - amount).await;
@@ -249,6 +279,7 @@ async fn check_owed(
         beyond_credit: None,
         lines: Vec::new(),
         reason: None,
+        allows_overdraft: false,
     };
     match client.call(call, prepare).await {
         Ok(_) => Ok(Some(checked)),

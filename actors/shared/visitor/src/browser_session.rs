@@ -7,8 +7,13 @@ use protocol::Timestamp;
 use serde::Deserialize;
 use token::Seal;
 
-/// The name of the cookie.
+/// The name of the cookie, without its [prefix].
 pub const COOKIE: &str = "auberge";
+
+/// On a site with `https`, it keeps sibling subdomains from setting our cookies.
+pub const fn prefix(is_secure: bool) -> &'static str {
+    if is_secure { "__Host-" } else { "" }
+}
 
 #[derive(Deserialize)]
 struct Session {
@@ -21,16 +26,16 @@ struct User {
 }
 
 /// The sealed value of the cookie in a `Cookie` header.
-pub fn cookie_value(header: &str) -> Option<&str> {
+pub fn cookie_value(header: &str, is_secure: bool) -> Option<&str> {
     header.split(';').find_map(|pair| {
         let (name, value) = pair.split_once('=')?;
-        (name.trim() == COOKIE).then(|| value.trim())
+        (name.trim().strip_prefix(prefix(is_secure)) == Some(COOKIE)).then(|| value.trim())
     })
 }
 
 /// The id of the session (`ses_…`) with which a user is signed in in this browser. The session may have ended.
-pub fn session_of(request: &Request, seal: &Seal, now: Timestamp) -> Option<String> {
+pub fn session_of(request: &Request, seal: &Seal, now: Timestamp, is_secure: bool) -> Option<String> {
     let headers = request.headers().get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
-    let sealed = headers.into_iter().find_map(cookie_value)?;
+    let sealed = headers.into_iter().find_map(|header| cookie_value(header, is_secure))?;
     seal.open::<Session>(sealed, now).ok()?.user.map(|user| user.session)
 }

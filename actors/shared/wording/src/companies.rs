@@ -16,6 +16,7 @@ impl Coded for CompanyRefusal {
             Self::CodeTaken => Code::new("refused-company-code-taken"),
             Self::UnknownRatePlan => Code::new("refused-no-such-rate-plan"),
             Self::MixedOffers => Code::new("refused-offers-of-several-companies"),
+            Self::CreditCoversCharges => Code::new("refused-credit-covers-charges"),
             Self::OnlyReversals => Code::new("refused-only-reversals"),
             Self::NoAddress => Code::new("refused-company-without-address"),
             Self::HasInvoice => Code::new("refused-company-has-invoice"),

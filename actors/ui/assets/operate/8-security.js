@@ -20,6 +20,7 @@ const securityKinds = {
   "webhook_endpoint.created": "Webhook endpoint created", "webhook_endpoint.updated": "Webhook endpoint updated", "webhook_endpoint.secret_rotated": "Webhook secret rotated",
   "template.changed": "Template changed", "settings.tested": "Settings tested", "inbox.read": "Inbox read", "staff_name.changed": "Staff name changed",
   "clock.confirmed": "Clock confirmed", "store.taken_over": "Take-over", "emergency_mail.changed": "Daily emergency list changed",
+  "settings.relaxed": "Prices cut or limits relaxed", "client.taken_over": "Client taken over",
   "guest_texts.changed": "Hotel details or texts changed", "mails.sent": "Email to many recipients", "mails.limited": "Limit of emails reached",
   "cash.paid_out": "Cash paid out", "cash.short": "Cash missing at a count", "price.lowered": "Price lowered", "guest_email.changed": "Address of a paid booking changed",
   "portal.collected": "Amount collected by a portal entered", "portal.commission": "Portal commission entered",

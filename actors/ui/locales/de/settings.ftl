@@ -406,3 +406,7 @@ settings-field-keys = Schlüssel und Türcodes
 settings-field-keys-hint = Eine eigene E-Mail, ab zwei Tage vorher, sobald der Aufenthalt bezahlt oder garantiert ist. Sonst entscheiden Sie am Anreisetag.
 settings-field-after-departure = Nach der Abreise
 settings-field-after-departure-hint = Wird am Tag danach gesendet.
+settings-field-without-vat = Auf Nächte ohne Eintrag in dieser Liste fällt keine Umsatzsteuer an
+desk-untaxed = Für die Nächte ab { $date } ist keine Umsatzsteuer festgelegt. Tragen Sie unter Steuern den Satz ein, oder geben Sie an, dass keine anfällt. Bis dahin erhalten diese Nächte keine automatische Rechnung.
+desk-tasks-settings = Einstellungen
+desk-missing-doors = { $name }: { $rooms } Zimmer sind im Verkauf, aber nummeriert sind nur { $doors }. Ergänzen Sie die übrigen, oder senken Sie die Anzahl.

@@ -406,3 +406,7 @@ settings-field-keys = Keys and door codes
 settings-field-keys-hint = An email of its own, from two days ahead, once the stay is paid or guaranteed. Otherwise you decide on the day of arrival.
 settings-field-after-departure = After departure
 settings-field-after-departure-hint = Sent on the next day.
+settings-field-without-vat = No VAT is due on nights that have none in this list
+desk-untaxed = No VAT is set for the nights from { $date }. Under Taxes, enter the rate, or say that none is due. Until then, these nights get no automatic invoice.
+desk-tasks-settings = Settings
+desk-missing-doors = { $name }: { $rooms } rooms are on sale, but the numbered rooms are only { $doors }. Add the others, or lower the count.

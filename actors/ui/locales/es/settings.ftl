@@ -384,3 +384,7 @@ settings-field-keys = Llaves y códigos de acceso
 settings-field-keys-hint = Un correo aparte, desde dos días antes, cuando la estancia está pagada o garantizada. Si no, usted decide el día de llegada.
 settings-field-after-departure = Después de la salida
 settings-field-after-departure-hint = Se envía al día siguiente.
+settings-field-without-vat = Las noches sin IVA en esta lista no llevan IVA
+desk-untaxed = No hay IVA definido para las noches desde { $date }. En Impuestos, indique el tipo o que no se aplica ninguno. Hasta entonces, esas noches no reciben factura automática.
+desk-tasks-settings = Ajustes
+desk-missing-doors = { $name }: hay { $rooms } habitaciones a la venta, pero solo { $doors } con número. Añada las demás o reduzca la cantidad.

@@ -384,3 +384,7 @@ settings-field-keys = Clés et codes d’accès
 settings-field-keys-hint = Un e-mail à part, au plus tôt deux jours avant, une fois le séjour payé ou garanti. Sinon, vous décidez le jour de l’arrivée.
 settings-field-after-departure = Après le départ
 settings-field-after-departure-hint = Envoyé le lendemain.
+settings-field-without-vat = Les nuits sans TVA dans cette liste n’y sont pas soumises
+desk-untaxed = Aucune TVA n’est définie pour les nuits à partir de { $date }. Sous Taxes, saisissez le taux, ou indiquez qu’aucune n’est due. D’ici là, ces nuits n’ont pas de facture automatique.
+desk-tasks-settings = Paramètres
+desk-missing-doors = { $name } : { $rooms } chambres sont en vente, mais seulement { $doors } avec un numéro. Ajoutez les autres, ou réduisez leur nombre.

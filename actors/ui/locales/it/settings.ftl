@@ -373,3 +373,7 @@ settings-field-keys = Chiavi e codici di accesso
 settings-field-keys-hint = Un’e-mail a parte, da due giorni prima, quando il soggiorno è pagato o garantito. Altrimenti decide lei il giorno dell’arrivo.
 settings-field-after-departure = Dopo la partenza
 settings-field-after-departure-hint = Inviato il giorno dopo.
+settings-field-without-vat = Le notti senza IVA in questo elenco non sono soggette a IVA
+desk-untaxed = Per le notti da { $date } non è impostata l’IVA. In Imposte inserisci l’aliquota, o indica che non è dovuta. Fino ad allora queste notti non ricevono fatture automatiche.
+desk-tasks-settings = Impostazioni
+desk-missing-doors = { $name }: sono in vendita { $rooms } camere, ma solo { $doors } con un numero. Aggiungi le altre o riduci la quantità.

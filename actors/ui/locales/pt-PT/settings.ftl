@@ -384,3 +384,7 @@ settings-field-keys = Chaves e códigos de porta
 settings-field-keys-hint = Um e-mail próprio, a partir de dois dias antes, quando a estadia estiver paga ou garantida. Caso contrário, decide no dia da chegada.
 settings-field-after-departure = Após a saída
 settings-field-after-departure-hint = Enviado no dia seguinte.
+settings-field-without-vat = As noites sem IVA nesta lista não estão sujeitas a IVA
+desk-untaxed = Não há IVA definido para as noites a partir de { $date }. Em Impostos, indique a taxa, ou que nenhuma é devida. Até lá, estas noites não recebem fatura automática.
+desk-tasks-settings = Definições
+desk-missing-doors = { $name }: há { $rooms } quartos à venda, mas só { $doors } com número. Acrescente os outros ou reduza a quantidade.

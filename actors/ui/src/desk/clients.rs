@@ -22,7 +22,7 @@ const PURPOSES: [(&str, &str); 6] = [
 ];
 
 #[derive(Clone, Input)]
-struct Revocation {
+struct Chosen {
     #[input(Text<1, 40>)]
     client: String,
 }
@@ -51,6 +51,8 @@ struct ListedClient {
     name: String,
     permissions: Vec<String>,
     created_at: String,
+    creator: Option<String>,
+    is_own: bool,
 }
 
 /// The clients, and the form that creates one. Its answer is no redirect, because the secret is stored nowhere.
@@ -75,7 +77,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     offered.sort_by_key(|name| PURPOSES.iter().position(|(known, _)| known == name));
     form.offer("/scopes", offered.iter().map(|name| Choice::new(name, wording::permission(locale, name))));
     let found = context.find(&desk.call, ListHotelClients { hotel }).await?;
+    let names = context.client().call(&desk.call, contracts::users::ListStaff { hotel }).await?.names;
+    let own = context.session.user.as_ref().and_then(|own| own.user.parse().ok());
     let clients = found.into_iter().map(|client| ListedClient {
+        creator: names
+            .iter()
+            .find(|(user, _)| Some(*user) == client.created_by)
+            .map(|(_, name)| name.clone()),
+        is_own: client.created_by == own,
         permissions: client.scopes.iter().map(|name| wording::permission(locale, name)).collect(),
         created_at: format::instant(locale, client.created_at, &desk.hotel.time_zone),
         id: client.id,
@@ -91,8 +100,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 }
 
 #[handler]
+pub(super) async fn take_over(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let Chosen { client } = Form::of_button(&context, &fields)?;
+    let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
+    let request = contracts::auth::TakeOverHotelClient { hotel: desk.hotel.id, client_id: client };
+    let done = context.client().call(&desk.call, request).await.map(|_| text!(context.locale, "desk-saved"));
+    outcome::redirect(&mut context, done, &desk.href("/clients"))
+}
+
+#[handler]
 pub(super) async fn revoke(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let Revocation { client } = Form::of_button(&context, &fields)?;
+    let Chosen { client } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let request = RevokeHotelClient { hotel: desk.hotel.id, client_id: client };
     let revoked = context.client().call(&desk.call, request).await;

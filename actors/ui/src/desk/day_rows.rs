@@ -220,7 +220,9 @@ impl Lists<'_> {
             Some(AuditTask::PortalAmount | AuditTask::UnexplainedRefund) => {
                 in_panel("#bill", "desk-task-review")
             }
-            Some(AuditTask::Dispute | AuditTask::CancelledAtPortal) => in_panel("", "desk-task-review"),
+            Some(AuditTask::Dispute | AuditTask::CancelledAtPortal | AuditTask::KeysExposed) => {
+                in_panel("", "desk-task-review")
+            }
         };
         StayRow { link: Some(link), buttons: Vec::new(), word: String::new(), ..row }
     }

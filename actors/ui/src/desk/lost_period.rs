@@ -1,6 +1,7 @@
-//! The checklist on Today after a restore or a recovery.
+//! The checklist on Today after a restore or a recovery, and the question after a gap.
 
-use contracts::reservations::{CloseLostPeriod, GetNightAudit, HotelLoss};
+use contracts::payments::GetLastReceipt;
+use contracts::reservations::{CloseLostPeriod, GetNightAudit, HeldCharge, HotelLoss, ReportMissingData};
 use contracts::scope;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -20,6 +21,19 @@ pub(super) struct Checklist {
     /// Whether the bank and the portals are not asked, because the store has not taken over.
     is_held: bool,
     warnings: Vec<String>,
+    is_gap: bool,
+    numbers_wait: bool,
+    may_answer: bool,
+    last_invoice: Option<String>,
+    last_receipt: Option<String>,
+    charges: Vec<Charge>,
+}
+
+#[derive(Serialize)]
+struct Charge {
+    id: String,
+    guest_name: String,
+    amount: String,
 }
 
 #[derive(Serialize)]
@@ -30,7 +44,18 @@ struct Portals {
     unread: String,
 }
 
-pub(super) fn view(context: &PageContext, desk: &Desk, loss: &HotelLoss) -> Checklist {
+pub(super) async fn view(context: &PageContext, desk: &Desk, loss: &HotelLoss) -> Checklist {
+    let charge = |held: &HeldCharge| Charge {
+        id: held.reservation.to_string(),
+        guest_name: held.guest_name.clone(),
+        amount: format::money(context.locale, held.amount),
+    };
+    let last_receipt = match loss.numbers_wait {
+        true => {
+            context.client().call(&desk.call, GetLastReceipt { hotel: desk.hotel.id }).await.ok().flatten()
+        }
+        false => None,
+    };
     let time = |at| format::instant(context.locale, at, &desk.hotel.time_zone);
     Checklist {
         since: time(loss.period.since),
@@ -44,6 +69,12 @@ pub(super) fn view(context: &PageContext, desk: &Desk, loss: &HotelLoss) -> Chec
         }),
         is_held: context.site.installation.as_ref().is_some_and(|installation| installation.is_paused()),
         warnings: warnings(context, loss),
+        is_gap: loss.is_gap,
+        numbers_wait: loss.numbers_wait,
+        may_answer: desk.role.may(scope::BILLING_WRITE),
+        last_invoice: loss.last_invoice.clone(),
+        last_receipt,
+        charges: loss.held_charges.iter().map(charge).collect(),
     }
 }
 
@@ -53,7 +84,7 @@ fn warnings(context: &PageContext, loss: &HotelLoss) -> Vec<String> {
     if loss.portals.as_ref().is_some_and(|portals| !portals.is_done) {
         warnings.push(text!(context.locale, "desk-loss-portals-warning"));
     }
-    if loss.is_reading_bank {
+    if loss.is_reading_bank && !loss.is_gap {
         warnings.push(text!(context.locale, "desk-loss-bank-warning"));
     }
     warnings
@@ -72,8 +103,12 @@ pub(super) async fn read_warnings(context: &PageContext, desk: &Desk) -> Vec<Str
 #[handler]
 pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
-    let result = context.client().call(&desk.call, CloseLostPeriod { hotel: desk.hotel.id }).await;
+    let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
+    let hotel = desk.hotel.id;
+    let result = match fields.has("missing") {
+        true => context.client().call(&desk.call, ReportMissingData { hotel }).await,
+        false => context.client().call(&desk.call, CloseLostPeriod { hotel }).await,
+    };
     let done = result.map(|()| text!(context.locale, "desk-saved"));
     outcome::redirect(&mut context, done, &desk.href(""))
 }

@@ -165,6 +165,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::show))
         .at("/desk/:hotel/clients", get(clients::show).post(clients::show))
         .at("/desk/:hotel/clients/revoke", post(clients::revoke))
+        .at("/desk/:hotel/clients/take-over", post(clients::take_over))
         .at("/desk/:hotel/security", get(security::show))
         .at("/desk/:hotel/staff", get(staff::show).post(staff::show))
         .at("/desk/:hotel/staff/remove", post(staff::remove))

@@ -196,7 +196,8 @@ fn item_choice(locale: Locale, hotel: &Hotel, item: &Extra) -> Choice {
 /// The rates of today. None is chosen at first, because a line from the price list has its own.
 fn tax_choices(locale: Locale, desk: &Desk) -> Vec<Choice> {
     let current = desk.hotel.taxes.iter().filter(|tax| tax.is_valid(desk.today) && tax.rate.millionths() > 0);
-    let mut taxes: Vec<_> = current.filter_map(|tax| desk.hotel.tax_of_charge(tax.rate)).collect();
+    let mut taxes: Vec<_> =
+        current.filter_map(|tax| desk.hotel.tax_of_charge(tax.rate, desk.today)).collect();
     taxes.sort_by_key(|tax| std::cmp::Reverse(tax.rate));
     taxes.dedup();
     let label = crate::parts::hotel::taxes::label;

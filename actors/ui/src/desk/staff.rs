@@ -1,7 +1,9 @@
 //! The staff of a hotel: members, invitations and removals.
 
+use contracts::auth::{ClientProfile, ListHotelClients};
 use contracts::users::{
     InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName, SetStaffRole,
+    StaffMember,
 };
 use contracts::{HotelRole, scope};
 use domain::UserId;
@@ -41,6 +43,8 @@ struct StaffPage<'a> {
     form: FormView,
     members: Vec<Colleague<'a>>,
     invitations: Vec<Invited<'a>>,
+    /// The names of the clients whose creator is not known.
+    unowned_clients: Vec<&'a str>,
     /// The id, the name and a description of each author of postings.
     names: Vec<(String, &'a str, String)>,
 }
@@ -54,6 +58,8 @@ struct Colleague<'a> {
     role: &'static str,
     two_step: bool,
     own: bool,
+    /// The access that ends with the role.
+    access: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -70,6 +76,20 @@ pub(super) fn label(locale: Locale, role: HotelRole) -> String {
         HotelRole::RevenueManager => text!(locale, "desk-revenue-manager"),
         HotelRole::Housekeeper => text!(locale, "desk-housekeeper"),
     }
+}
+
+/// The clients that a member has made, and the hotel's mails if they go to that member.
+fn access_of(locale: Locale, desk: &Desk, member: &StaffMember, clients: &[ClientProfile]) -> Vec<String> {
+    let made = clients.iter().filter(|client| client.created_by == Some(member.user));
+    let mails = desk
+        .hotel
+        .email
+        .as_ref()
+        .filter(|email| domain::email::key(email) == domain::email::key(&member.email));
+    let mails = mails
+        .filter(|_| member.role.may(scope::RESERVATIONS_READ))
+        .map(|email| text!(locale, "desk-access-mails", email = email));
+    made.map(|client| text!(locale, "desk-access-client", name = &client.name)).chain(mails).collect()
 }
 
 /// The staff, and the form that invites a colleague.
@@ -92,6 +112,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     }
     form.offer("/role", HotelRole::ALL.map(|role| Choice::new(role.as_str(), label(locale, role))));
     let found = context.client().call(&desk.call, ListStaff { hotel }).await?;
+    let clients = context.find(&desk.call, ListHotelClients { hotel }).await?;
     let is_own = |user: UserId| context.session.user.as_ref().is_some_and(|own| own.user == user.to_string());
     let members = found.members.iter().map(|member| Colleague {
         user: member.user.to_string(),
@@ -100,6 +121,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         role: member.role.as_str(),
         two_step: member.two_step,
         own: is_own(member.user),
+        access: access_of(locale, &desk, member, &clients),
     });
     let invitations = found.invitations.iter().map(|invitation| Invited {
         email: &invitation.email,
@@ -115,6 +137,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         form: form.view(),
         members: members.collect(),
         invitations: invitations.collect(),
+        unowned_clients: clients
+            .iter()
+            .filter(|client| client.created_by.is_none())
+            .map(|client| client.name.as_str())
+            .collect(),
         names: found.names.iter().map(|(user, name)| (user.to_string(), name.as_str(), who(*user))).collect(),
     };
     desk.show(&mut context, Section::Staff, &text!(locale, "desk-staff"), &page)

@@ -22,10 +22,11 @@ use crate::kit::{PageError, format};
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// The tasks about bookings, the most urgent first, each with the id, the title and the hint of its list.
-pub(super) const KINDS: [(AuditTask, &str, &str, &str); 16] = [
+pub(super) const KINDS: [(AuditTask, &str, &str, &str); 17] = [
     (AuditTask::OverdueArrival, "overdue", "desk-overdue-arrivals", "desk-overdue-arrivals-hint"),
     (AuditTask::OverdueDeparture, "overstayed", "desk-overdue-departures", "desk-overdue-departures-hint"),
     (AuditTask::KeysWithheld, "keys", "desk-keys-withheld", "desk-keys-withheld-hint"),
+    (AuditTask::KeysExposed, "exposed-keys", "desk-keys-exposed", "desk-keys-exposed-hint"),
     (AuditTask::UnsentMail, "unsent", "desk-unsent-mails", "desk-unsent-mails-hint"),
     (AuditTask::NoRoom, "no-room", "desk-without-room", "desk-without-room-hint"),
     (AuditTask::CancelledAtPortal, "at-portal", "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
@@ -86,6 +87,8 @@ impl OtherTasks {
             + audit.feed_tasks.chunk_by(|one, next| one.feed == next.feed).count()
             + self.findings.len()
             + usize::from(audit.loss.is_some())
+            + usize::from(audit.untaxed_from.is_some())
+            + audit.missing_doors.len()
             + usize::from(!audit.surge.is_empty())
             + usize::from(self.has_failing_stripe)
             + usize::from(self.has_failing_connection)
@@ -100,6 +103,9 @@ pub(super) struct Tasks {
     has_failing_stripe: bool,
     has_failing_connection: bool,
     loss: Option<Checklist>,
+    untaxed_from: Option<String>,
+    /// A sentence for each room type that sells more rooms than it has numbered.
+    missing_doors: Vec<String>,
     /// The number of bookings in a surge.
     surge: usize,
     waiting_messages: u32,
@@ -134,8 +140,22 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
     let desk = lists.desk;
     let audit = &day.audit;
     let feeds = closures::tasks(context, desk, &audit.feed_tasks).await?;
+    let loss = match &audit.loss {
+        Some(loss) => Some(lost_period::view(context, desk, loss).await),
+        None => None,
+    };
     let of_kinds =
         KINDS.into_iter().map(|(kind, id, title, hint)| lists.of_tasks(id, day, kind, title, hint));
+    let missing_doors = |&(id, doors): &(domain::RoomTypeId, u32)| {
+        let room_type = desk.hotel.room_types.iter().find(|one| one.id == id)?;
+        Some(crate::kit::text!(
+            context.locale,
+            "desk-missing-doors",
+            name = &room_type.name,
+            rooms = room_type.rooms,
+            doors = doors
+        ))
+    };
     let period = |(first, nights): (Overbooking, Nights)| OverbookedPeriod {
         nights: words::nights(context, nights),
         room_type: desk.room_type_name(first.room_type).to_owned(),
@@ -156,7 +176,9 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
         is_incomplete: others.is_incomplete,
         has_failing_stripe: others.has_failing_stripe,
         has_failing_connection: others.has_failing_connection,
-        loss: audit.loss.as_ref().map(|loss| lost_period::view(context, desk, loss)),
+        untaxed_from: audit.untaxed_from.map(|night| format::day(context.locale, night)),
+        missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
+        loss,
         surge: audit.surge.len(),
         waiting_messages: audit.waiting_messages,
         enquiries: audit.enquiries,

@@ -16,6 +16,7 @@ pub(super) const MONDAY: Date = Date(4);
 pub(super) fn invoice_gap(locale: Locale, gap: InvoiceGap) -> String {
     match gap {
         InvoiceGap::TaxNumber => text!(locale, "desk-invoice-gap-tax-number"),
+        InvoiceGap::Taxes => text!(locale, "desk-invoice-gap-taxes"),
         InvoiceGap::Address { limit } => {
             text!(locale, "desk-invoice-gap-address", limit = format::money(locale, limit))
         }

@@ -73,8 +73,12 @@ pub(crate) struct PageContext {
 
 /// For `edge::Server::session_user`: the id of the user who is signed in according to the request's cookie.
 pub fn session_user(site: &Site, request: &Request) -> Option<String> {
-    let session =
-        Session::of_header(&site.dependencies.sessions, &cookies(request), Timestamp::wall_clock())?;
+    let session = Session::of_header(
+        &site.dependencies.sessions,
+        &cookies(request),
+        Timestamp::wall_clock(),
+        site.secure(),
+    )?;
     Some(session.user?.user)
 }
 
@@ -91,7 +95,7 @@ impl PageContext {
         let text =
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
         let cookies = cookies(request);
-        let session = Session::of_header(&site.dependencies.sessions, &cookies, now);
+        let session = Session::of_header(&site.dependencies.sessions, &cookies, now, site.secure());
         let choice = Choice::of(request.uri(), Some(&cookies), text(header::ACCEPT_LANGUAGE));
         let mut languages = text(header::ACCEPT_LANGUAGE).map(edge::accepted_languages).unwrap_or_default();
         let own = choice.locale.language.base_code();

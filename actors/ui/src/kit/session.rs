@@ -4,7 +4,7 @@ use poem::http::HeaderValue;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 use token::Seal;
-use visitor::browser_session::{COOKIE, cookie_value};
+use visitor::browser_session::{COOKIE, cookie_value, prefix};
 
 /// Lifetime of the cookie, in seconds.
 const COOKIE_SECS: i64 = 180 * 24 * 3600;
@@ -60,16 +60,17 @@ impl Session {
     }
 
     /// Opens the session in a `Cookie` header, if its seal is valid and has not expired.
-    pub fn of_header(seal: &Seal, header: &str, now: Timestamp) -> Option<Self> {
-        seal.open(cookie_value(header)?, now).ok()
+    pub fn of_header(seal: &Seal, header: &str, now: Timestamp, secure: bool) -> Option<Self> {
+        seal.open(cookie_value(header, secure)?, now).ok()
     }
 
     /// The value of `Set-Cookie`.
     pub fn to_header(&self, seal: &Seal, now: Timestamp, secure: bool) -> HeaderValue {
         let sealed = seal.seal(self, Some(now.plus_secs(COOKIE_SECS)));
-        let secure = if secure { "; Secure" } else { "" };
-        let text =
-            format!("{COOKIE}={sealed}; Path=/; Max-Age={COOKIE_SECS}; HttpOnly; SameSite=Lax{secure}");
+        let (prefix, secure) = (prefix(secure), if secure { "; Secure" } else { "" });
+        let text = format!(
+            "{prefix}{COOKIE}={sealed}; Path=/; Max-Age={COOKIE_SECS}; HttpOnly; SameSite=Lax{secure}"
+        );
         HeaderValue::from_str(&text).expect("a sealed value is base64url")
     }
 
@@ -97,12 +98,17 @@ mod tests {
         }
         assert!(!session.to_header(&seal, now, false).to_str().unwrap().contains("Secure"));
         let value = header.split(';').next().unwrap();
-        assert_eq!(Session::of_header(&seal, &format!("a=b; {value}; c=d"), now), Some(session));
-        assert_eq!(Session::of_header(&seal, value, now.plus_secs(COOKIE_SECS)), None);
+        assert_eq!(Session::of_header(&seal, &format!("a=b; {value}; c=d"), now, true), Some(session));
+        assert_eq!(
+            Session::of_header(&seal, &value.replace("__Host-", ""), now, true),
+            None,
+            "a subdomain can set it"
+        );
+        assert_eq!(Session::of_header(&seal, value, now.plus_secs(COOKIE_SECS), true), None);
         for forged in ["", "auberge=", "auberge=x", "auberge=v4.local.AAAA", "other=1"] {
-            assert_eq!(Session::of_header(&seal, forged, now), None, "{forged}");
+            assert_eq!(Session::of_header(&seal, forged, now, false), None, "{forged}");
         }
         let other = ClusterKey::random().seal("ui-session");
-        assert_eq!(Session::of_header(&other, value, now), None);
+        assert_eq!(Session::of_header(&other, value, now, true), None);
     }
 }

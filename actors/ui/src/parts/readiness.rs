@@ -111,6 +111,10 @@ impl Readiness {
             found.passed.push(text!(locale, "setup-check-mail"));
         }
         let desk = format!("/desk/{}", hotel.id);
+        if let Some(night) = hotel.untaxed_from(format::today_in(context.hotel_now, &hotel.time_zone)) {
+            let why = text!(locale, "desk-untaxed", date = format::day(locale, night));
+            found.fail(why, "settings-taxes", &format!("{desk}/hotel/taxes"));
+        }
         if context.client().call(&context.anonymous(), GetHotelBank { hotel: hotel.id }).await?.is_failing {
             found.fail(text!(locale, "desk-problem-bank"), "settings-stripe", &format!("{desk}/stripe"));
         }

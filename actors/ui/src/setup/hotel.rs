@@ -40,6 +40,12 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         None => return Ok(context.redirect("/setup/hotel")),
     };
     let mut input = stored.as_ref().map_or_else(HotelInput::blank, |stored| HotelInput::of(&stored.hotel));
+    // The last step puts the hotel on sale.
+    if let Some(id) =
+        hotel.filter(|_| STEPS[at] == "prices" && input.hotel.taxes.is_empty() && !input.hotel.without_vat)
+    {
+        return Ok(context.redirect(&format!("/setup/taxes?hotel={id}")));
+    }
     context.currency = input.hotel.currency;
     suggest(&mut input, STEPS[at], context.locale);
     let plan = input.rate_plans().find(|one| one.plan.active).map(|one| one.plan.id);

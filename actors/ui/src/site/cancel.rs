@@ -53,7 +53,12 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             let title = if is_on_credit { "failed-amount" } else { "cancel-refund-changed" };
             return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
         }
-        let cancel = Cancel { reservation: booking.id, expect: Some(booking.version), penalty: None };
+        let cancel = Cancel {
+            reservation: booking.id,
+            expect: Some(booking.version),
+            penalty: None,
+            refunds_at_day_end: false,
+        };
         match context.attempt(&opened.call, cancel).await? {
             Ok(_) => {}
             Err(Refusal::Changed) => context.flash("heed", text!(locale, "cancel-changed")),

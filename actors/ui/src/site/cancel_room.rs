@@ -39,7 +39,13 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let href = opened.href();
     let locale = context.locale;
     let now = context.hotel_now;
-    let request = |expect| CancelRoom { reservation: booking.id, expect, stay: room, penalty: None };
+    let request = |expect| CancelRoom {
+        reservation: booking.id,
+        expect,
+        stay: room,
+        penalty: None,
+        refunds_at_day_end: false,
+    };
     let change = match context.attempt(&opened.call, PreviewCancelRoom { cancel: request(None) }).await? {
         Ok(change) => change,
         Err(refusal) => return Ok(back(&mut context, &opened, room, &refusal)),

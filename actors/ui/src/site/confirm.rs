@@ -77,7 +77,12 @@ pub(super) async fn send(
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(refusal @ Refusal::UnpaidLimitReached) => {
             context.flash("failed", wording::for_guests(context.locale, &refusal));
-            let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
+            let cancel = Cancel {
+                reservation: hold.id,
+                expect: Some(hold.version),
+                penalty: None,
+                refunds_at_day_end: false,
+            };
             Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
         }
         Err(refusal @ Refusal::Invalid(InvalidField::NoTransfer)) => {

@@ -29,6 +29,8 @@ pub(crate) fn update_profile(turn: &mut Turn<'_, Users>, request: UpdateProfile)
     request.language.as_deref().map_or(Ok(()), check_language)?;
     let before = account.clone();
     account.name = request.name.unwrap_or(account.name);
+    account.is_renamed |=
+        account.verified && !domain::search_words::is_same_name(&before.name, &account.name);
     account.language = request.language.unwrap_or(account.language);
     if account != before {
         account.next_version(turn.now());
@@ -121,6 +123,27 @@ pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, log: Log, user: UserId, 
     let Roles { administrator, all_hotels, hotels } = &account.roles;
     let manages = |hotel| *administrator || *all_hotels || hotels.get(&hotel) == Some(&HotelRole::Manager);
     withdraw_invitations(turn, &user.to_string(), manages);
+    if !*administrator && !*all_hotels {
+        let kept_hotels = hotels.keys().copied().filter(|hotel| manages(*hotel)).collect();
+        if before != Roles::default() {
+            turn.emit(
+                contracts::auth::user_key(user),
+                contracts::auth::RevokeClientsOf { user, kept_hotels },
+            );
+        }
+        let reads = |roles: &Roles, hotel| {
+            roles.hotels.get(&hotel).is_some_and(|role| role.may(contracts::scope::RESERVATIONS_READ))
+        };
+        for hotel in before
+            .hotels
+            .keys()
+            .copied()
+            .filter(|hotel| reads(&before, *hotel) && !reads(&account.roles, *hotel))
+        {
+            let address = contracts::privacy::AddressHash::of(&account.email);
+            turn.emit(hotel.0, contracts::reservations::StopHotelMails { hotel, address });
+        }
+    }
     let hotels = u16::try_from(hotels.len()).unwrap_or(u16::MAX);
     let notice = Notice::RolesChanged { administrator: *administrator, hotels, all_hotels: *all_hotels };
     notify(turn, user, &account.email, notice);

@@ -190,7 +190,8 @@ impl StaffApi {
 
     /// Remove a member of staff
     ///
-    /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
+    /// The user is signed out, and the clients that they have made are revoked, unless somebody has taken them over. If the hotel's `email` is
+    /// theirs, it is removed. Nobody can remove themselves: 409 `own-role`.
     #[oai(path = "/hotels/:hotel_id/staff/:user_id", method = "delete", operation_id = "removeStaffMember")]
     async fn remove(
         &self,

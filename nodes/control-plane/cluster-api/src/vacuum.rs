@@ -16,8 +16,8 @@ use crate::{Guard, MANAGE, Tag};
 
 const REQUEST_MAX: Duration = Duration::from_secs(8);
 
-/// Removes erased data from a node's files other than its stores and its log.
-pub type RemoveErasedFiles = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync>;
+/// Removes erased data from a node's files other than its stores and its log. Returns the folders that it leaves.
+pub type RemoveErasedFiles = Arc<dyn Fn() -> BoxFuture<'static, Result<Vec<String>, String>> + Send + Sync>;
 
 /// The vacuum operation.
 pub struct VacuumApi(pub(crate) Guard);
@@ -57,8 +57,9 @@ impl VacuumApi {
 /// This node's part of the operation. Blocks.
 pub fn vacuum_now(node: &Node, remove_erased_files: &RemoveErasedFiles) -> NodeVacuums {
     let mut vacuums = node.vacuum_now();
-    if let Err(why) = tokio::runtime::Handle::current().block_on(remove_erased_files()) {
-        vacuums.failure = Some(why);
+    match tokio::runtime::Handle::current().block_on(remove_erased_files()) {
+        Ok(folders) => vacuums.set_aside = folders,
+        Err(why) => vacuums.failure = Some(why),
     }
     vacuums
 }
@@ -72,8 +73,11 @@ fn progress(nodes: &[(String, Result<NodeVacuums, String>)]) -> VacuumProgress {
     }
     let mut progress = VacuumProgress::default();
     for (name, vacuums) in nodes {
+        progress
+            .set_aside
+            .extend(vacuums.iter().flat_map(|own| &own.set_aside).map(|folder| format!("{name}: {folder}")));
         let replicas = match vacuums {
-            Ok(NodeVacuums { replicas, failure: None }) => replicas,
+            Ok(NodeVacuums { replicas, failure: None, .. }) => replicas,
             Ok(NodeVacuums { failure: Some(why), .. }) | Err(why) => {
                 progress.postponed.push(format!("{name}: {why}"));
                 continue;

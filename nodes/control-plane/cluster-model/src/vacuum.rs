@@ -11,4 +11,7 @@ pub struct VacuumProgress {
     pub pending: Vec<String>,
     /// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
     pub postponed: Vec<String>,
+    /// Folders with damaged files that may still have the data, each with its node. Delete them yourself
+    #[serde(default)]
+    pub set_aside: Vec<String>,
 }

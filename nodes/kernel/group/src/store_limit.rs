@@ -21,6 +21,8 @@ pub enum StoreLimit {
     /// A defect of the sender, which has routed the command to one shard with data of another.
     #[error("a record belongs to another shard")]
     Shard,
+    #[error("a sum would be too large to be stored")]
+    Number,
 }
 
 impl StoreLimit {

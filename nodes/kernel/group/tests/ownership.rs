@@ -34,7 +34,8 @@ impl Service for Numbers {
     fn apply(&self, turn: &mut Turn<'_, Self>, number: u64) -> Result<u64, Zero> {
         turn.put(&LAST, &0, &number);
         turn.put(&SEEN, &number, &());
-        Ok(number)
+        // The largest number overflows.
+        Ok(number + 1 - 1)
     }
 
     fn fire(&self, _: &mut Turn<'_, Self>, (): ()) {}
@@ -64,6 +65,16 @@ fn a_turn_that_writes_a_row_of_another_shard_leaves_nothing() {
     assert!(matches!(store(&engine, HALF - 1), EntryResult::Dropped(Dropped::TooLarge(StoreLimit::Shard))));
     let last = engine.query(&Principal::default(), Timestamp::default(), AdderQuery::Total).unwrap();
     assert_eq!((last, engine.violations().unwrap()), (Ok(HALF), Vec::new()));
+}
+
+#[test]
+fn a_turn_that_overflows_is_refused_and_the_group_goes_on() {
+    let engine = open(&Arc::new(Memory::new()), Shard { index: 0, count: 1 });
+    assert!(matches!(store(&engine, u64::MAX), EntryResult::Dropped(Dropped::TooLarge(StoreLimit::Number))));
+    assert_eq!(
+        engine.query(&Principal::default(), Timestamp::default(), AdderQuery::Total).unwrap(),
+        Err(Zero)
+    );
 }
 
 #[test]

@@ -6,7 +6,7 @@
 //!   continues with the time of the others.
 //! - Without other nodes, a jump of a few minutes is followed once it has lasted for a minute.
 //! - At the start, the wall clock is compared with the time at which the process last ran ([`start`]). A gap of up to 24 hours is
-//!   trusted.
+//!   trusted, unless another clock shows an earlier time.
 //! - After a larger jump or gap, the time is uncertain ([`is_uncertain`]). It continues from the last known time, so it may be
 //!   behind, but is never ahead. The doubt ends when the wall clock is corrected, when another clock agrees with either time
 //!   ([`witness`], [`compare`]), or when a person confirms the wall clock ([`confirm`]).
@@ -156,7 +156,8 @@ pub fn confirm() -> bool {
     followed
 }
 
-/// Takes the present time of an independent clock into account. It has no effect unless the time is uncertain.
+/// Takes the present time of an independent clock into account. It decides while the time is uncertain, and at a start whose
+/// wall clock is ahead of it.
 pub fn witness(time: Timestamp) {
     process().check(&mut process().clock(), |clock, reading| clock.witness(time, reading));
 }

@@ -15,6 +15,9 @@ use crate::change_notifier::ChangeNotifier;
 /// How many ended pauses are remembered: far more than can have requests on their way.
 const ENDED_KEPT_MAX: usize = 256;
 
+/// Services, and the test of the people and clients whose commands they take.
+pub type Restriction = (&'static [&'static str], fn(&protocol::Principal) -> bool);
+
 /// One for all outboxes of a node.
 #[derive(Debug, Default)]
 pub(crate) struct DeliveryPause {
@@ -36,6 +39,7 @@ struct PauseState {
     closed: &'static [&'static str],
     /// The services that also fire no timers, for a short time.
     suspended: &'static [&'static str],
+    restriction: Option<Restriction>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -130,6 +134,16 @@ impl DeliveryPause {
 
     pub fn is_closed(&self, service: &'static str) -> bool {
         self.state().closed.contains(&service)
+    }
+
+    pub fn restrict_services(&self, restriction: Option<Restriction>) {
+        self.state().restriction = restriction;
+    }
+
+    pub fn excludes(&self, service: &'static str, caller: &protocol::Principal) -> bool {
+        self.state()
+            .restriction
+            .is_some_and(|(services, admits)| services.contains(&service) && !admits(caller))
     }
 
     pub fn suspend_services(&self, services: &'static [&'static str]) {

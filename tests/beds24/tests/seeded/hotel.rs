@@ -230,7 +230,10 @@ impl Hotel {
                 let (reservation, ..) = self.holds.swap_remove(seed.below(self.holds.len()));
                 groups
                     .reservations
-                    .call(&self.staff, Cancel { reservation, expect: None, penalty: None })
+                    .call(
+                        &self.staff,
+                        Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false },
+                    )
                     .unwrap();
                 return;
             }

@@ -29,6 +29,13 @@ impl Cluster {
         self.converge()
     }
 
+    /// Starts all nodes on an image after they have been off for some time.
+    pub fn start_later_on(&mut self, image: Image, secs: i64) -> Result<(), Violation> {
+        self.stop_all()?;
+        self.jump(secs)?;
+        self.start_on(image, false)
+    }
+
     pub fn end_wait(&mut self) {
         self.machines.iter_mut().for_each(|machine| machine.awaits_witness = false);
         self.on_each_node(|node| process::set_waiting(node, false));

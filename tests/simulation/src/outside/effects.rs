@@ -118,6 +118,9 @@ impl World {
                 }
                 self.mail(id, format!("{payment}.receipt@auberge.example"), format!("receipt {payment}"))
             }
+            Effect::MailVoid { payment } => {
+                self.mail(id, format!("{payment}.void@auberge.example"), format!("void {payment}"))
+            }
             Effect::MailLoss { payment, refund } => {
                 let about =
                     refund.map_or(format!("{payment}.loss"), |(refund, _)| format!("{refund}.refund"));

@@ -20,7 +20,8 @@ impl World {
         }
         let kind = CashKind::BY_HAND[self.rng.below(CashKind::BY_HAND.len())];
         let amount = self.rng.between(1, 200) * 100;
-        let request = RecordCash { hotel, kind, amount, reason: Some("Flowers".to_owned()) };
+        let request =
+            RecordCash { hotel, kind, amount, reason: Some("Flowers".to_owned()), allows_overdraft: false };
         let recorded = self.call::<Reservations, _>(&administrator(), request)?;
         let Some(last) = recorded.ok().filter(|_| self.rng.chance(40)) else { return Ok(()) };
         let entry = self.rng.between(1, i64::from(last.number)) as u32;

@@ -34,10 +34,13 @@ impl World {
             beyond_credit: Some(choice).filter(|_| self.rng.chance(90)),
             lines,
             reason: None,
+            allows_overdraft: false,
         };
         let amount = if found.is_booked {
-            let Ok(amount) = self.call::<Reservations, _>(&administrator(), prepare)? else { return Ok(()) };
-            Some(amount)
+            let Ok(prepared) = self.call::<Reservations, _>(&administrator(), prepare)? else {
+                return Ok(());
+            };
+            Some(prepared.amount)
         } else {
             amount
         };

@@ -211,7 +211,11 @@ impl World {
             Some(fee) => Some(Money::new(fee, self.reservation(reservation)?.currency)),
             None => None,
         };
-        self.call::<Reservations, _>(&who, Cancel { reservation, expect: None, penalty }).map(|_| ())
+        self.call::<Reservations, _>(
+            &who,
+            Cancel { reservation, expect: None, penalty, refunds_at_day_end: false },
+        )
+        .map(|_| ())
     }
 
     /// A guest asks for a new link, turns links off, or moves to another mailbox.

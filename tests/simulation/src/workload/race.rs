@@ -148,7 +148,7 @@ async fn attempt(node: Arc<Node>, call: Call, intent: Intent, quote: Quote) -> A
             client.call(&call, hold).await.map(|held| (Operation::Held, Some(held.id)))
         }
         Intent::Cancel(reservation) => client
-            .call(&call, Cancel { reservation, expect: None, penalty: None })
+            .call(&call, Cancel { reservation, expect: None, penalty: None, refunds_at_day_end: false })
             .await
             .map(|_| (Operation::Cancelled, None)),
         Intent::Read => {

@@ -167,6 +167,7 @@ impl World {
                 letterhead: String::new(),
                 expect: None,
                 payer: self.some_paying_guest(found),
+                as_bill: false,
             }
             .into(),
             1 => IssueCreditNote { invoice: found.billing.invoices.last()?.invoice.id, expect: None }.into(),

@@ -74,7 +74,7 @@ impl World {
         let terms = |night: &Night| (night.date, night.room_type, night.rate_plan, night.price);
         match self.call::<Reservations, _>(
             &who,
-            CancelRoom { reservation, expect: Some(version), stay, penalty: None },
+            CancelRoom { reservation, expect: Some(version), stay, penalty: None, refunds_at_day_end: false },
         )? {
             Ok(changed)
                 if !changed

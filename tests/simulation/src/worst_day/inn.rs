@@ -6,10 +6,12 @@ use std::collections::BTreeMap;
 use channels::Channels;
 use contracts::channels::PokeConnection;
 use contracts::reservations::{
-    Buyer, GetCalendar, ImportHotels, IssueInvoice, ListClosedDays, ListHotelReservations, Nights,
-    PostalAddress,
+    Buyer, CloseLostPeriod, GetCalendar, ImportHotels, IssueInvoice, ListClosedDays, ListHotelReservations,
+    Nights, PaymentOpening, PostalAddress, RecordPayment, ReportMissingData,
 };
-use domain::{Date, Hotel, HotelId, RatePlan, RatePlanId, ReservationId, RoomTypeId};
+use domain::{
+    Date, Hotel, HotelId, HotelMethod, Money, PaymentId, RatePlan, RatePlanId, ReservationId, RoomTypeId,
+};
 use protocol::Principal;
 use reservations::Reservations;
 use serde_json::json;
@@ -202,6 +204,50 @@ impl Inn {
         world.check()
     }
 
+    /// The first guest gets an invoice, and a receipt for some cash.
+    pub fn issue_documents(&mut self, world: &mut World) -> Result<(), Violation> {
+        self.ask_for_invoice(world, self.paid[0])?;
+        let tip = Money::new(500, world.reservation(self.paid[0])?.currency);
+        let payment = take_cash(world, self.paid[0], Some(tip))?;
+        self.keep_receipt_of_cash(world, payment)?;
+        world.settle().map(drop)
+    }
+
+    /// After an outage, staff enters the rest of the deposit, compares the last numbers with its own, and answers.
+    pub fn enter_paper_work(mut self, world: &mut World, is_disk_old: bool) -> Result<(), Violation> {
+        let (booking, hotel) = (self.deposit.0, self.hotel);
+        for _ in 0..50 {
+            while world.perform_some()? {}
+            world.cluster.wait(200)?;
+        }
+        let cash = take_cash(world, booking, None)?;
+        world.perform_until("the cash on the folio", |world| {
+            Ok(world.reservation(booking)?.totals().due == 0)
+        })?;
+        if is_disk_old {
+            world.call::<Reservations, _>(&administrator(), ReportMissingData { hotel })?.map_err(refused)?;
+        }
+        world.call::<Reservations, _>(&administrator(), CloseLostPeriod { hotel })?.map_err(refused)?;
+        self.keep_receipt_of_cash(world, cash)?;
+        self.ask_for_invoice(world, booking)?;
+        world.cluster.jump(20 * 60)?;
+        world.settle()?;
+        match world.kept_of(booking) {
+            (1, _) => world.check(),
+            (charges, kept) => {
+                Err(format!("{booking} was paid in cash, and has {charges} charges of {kept}"))
+            }
+        }
+    }
+
+    fn keep_receipt_of_cash(&mut self, world: &mut World, payment: PaymentId) -> Result<(), Violation> {
+        let number = |world: &mut World| {
+            Ok::<_, Violation>(world.begun_payment(payment)?.and_then(|found| found.receipt_number))
+        };
+        world.perform_until("a receipt for the cash", |world| Ok(number(world)?.is_some()))?;
+        self.keep(format!("receipt {}", number(world)?.unwrap_or_default()), payment.to_string())
+    }
+
     /// Whether a guest gets a hold at the first attempt.
     fn sells(&self, world: &mut World, check_in: Date) -> Result<bool, Violation> {
         let Some(hold) = world.two_nights(self.hotel, self.plan, check_in)? else { return Ok(false) };
@@ -280,6 +326,7 @@ impl Inn {
             is_test: true,
             letterhead: String::new(),
             expect: None,
+            as_bill: false,
         };
         let content =
             world.call::<Reservations, _>(&administrator(), request)?.map_err(refused)?.invoice.content;
@@ -307,5 +354,19 @@ impl Inn {
             Some(other) if other != id => Err(format!("{number} is issued twice: for {other} and for {id}")),
             _ => Ok(()),
         }
+    }
+}
+
+fn take_cash(
+    world: &mut World,
+    reservation: ReservationId,
+    amount: Option<Money>,
+) -> Result<PaymentId, Violation> {
+    let (method, mode) = (HotelMethod::Cash, contracts::payments::BankMode::Sandbox);
+    let request =
+        RecordPayment { reservation, method, amount, value_date: None, mode, invoice: None, payer: None };
+    match world.call::<Reservations, _>(&administrator(), request)?.map_err(refused)? {
+        PaymentOpening::Opened(payment) => Ok(payment),
+        other => Err(format!("cash is not recorded: {other:?}")),
     }
 }

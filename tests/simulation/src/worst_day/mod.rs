@@ -1,11 +1,11 @@
-//! The worst day of an inn: its disks are put back, it starts with a wrong clock, or one service goes back alone. Each follows an
-//! ordinary run, whose steps it therefore does not change.
+//! The worst day of an inn: its server is off, its disks are put back, it starts with a wrong clock, or one service goes back alone. Each
+//! follows an ordinary run, whose steps it therefore does not change.
 
 mod inn;
 
 use contracts::payments::{AreRecorded, GetReconciledUntil, Recorded, reconcile_from};
 use payments::Payments;
-use protocol::{Principal, Timestamp, clock};
+use protocol::{Principal, Slot, Timestamp, clock};
 use serde_json::json;
 
 use crate::cluster::Fault;
@@ -17,6 +17,45 @@ use inn::Inn;
 const CHANNELS: &str = "channels/0";
 /// The errors of a wrong clock, in days. Those that are ahead pass the day on which the rest of the deposit is due.
 const SKEWS_DAYS: [i64; 4] = [6, 10, 400, -3];
+/// The longer ones pass that day too.
+const OUTAGES_HOURS: [i64; 4] = [2, 9, 6 * 24, 7 * 24];
+
+/// The cluster is off for hours or days, in which a guest pays the rest of a deposit in cash. It may return on disks that lack an
+/// invoice and a receipt, and no witness is asked.
+pub fn work_on_paper(world: &mut World) -> Result<(), Violation> {
+    let mut inn = Inn::open(world)?;
+    pulse(world)?;
+    let mut image = world.cluster.take_image();
+    inn.issue_documents(world)?;
+    let is_old = world.rng.chance(50);
+    if !is_old {
+        image = world.cluster.take_image();
+    }
+    let hours = OUTAGES_HOURS[world.rng.below(OUTAGES_HOURS.len())];
+    trace::note(format_args!("the cluster is off for {hours} hours; old disks: {is_old}"));
+    world.cluster.start_later_on(image, hours * 3600)?;
+    world.cluster.on_each_node(|_| clock::witness(machine::now()));
+    inn.enter_paper_work(world, is_old)
+}
+
+/// The server's pulse, after which shards notice gaps. Ordinary runs have none, because their clock jumps.
+fn pulse(world: &mut World) -> Result<(), Violation> {
+    let own = Principal::service("payments");
+    for group in world.cluster.program.groups() {
+        let Some((service, index)) = group.split_once('/') else { continue };
+        let count = world.cluster.program.groups().iter().filter(|other| other.starts_with(service)).count();
+        let slot = Slot::of_each_shard(count as _).nth(index.parse().unwrap_or(0)).ok_or("no such shard")?;
+        if service == "payments" {
+            world
+                .call::<Payments, _>(&own, contracts::payments::Pulse { slot, is_latest: false })?
+                .map_err(refused)?;
+        } else if service == "reservations" {
+            let pulse = contracts::reservations::Pulse { slot, is_latest: false };
+            world.call::<reservations::Reservations, _>(&own, pulse)?.map_err(refused)?;
+        }
+    }
+    Ok(())
+}
 
 /// All nodes return on disks from before three bookings, an invoice and the charge of a saved card.
 pub fn put_back_disks(world: &mut World) -> Result<(), Violation> {

@@ -12,7 +12,9 @@ use super::problems;
 pub(super) fn problem_type(refusal: CompanyRefusal) -> &'static ProblemType {
     match refusal {
         CompanyRefusal::NotFound | CompanyRefusal::NoSuchEntry => &problem_types::NOT_FOUND,
-        CompanyRefusal::OnlyReversals | CompanyRefusal::NoAddress => &problems::NOT_INVOICEABLE,
+        CompanyRefusal::OnlyReversals | CompanyRefusal::CreditCoversCharges | CompanyRefusal::NoAddress => {
+            &problems::NOT_INVOICEABLE
+        }
         CompanyRefusal::NotAPayment
         | CompanyRefusal::NothingToAllocate
         | CompanyRefusal::EntryClosed

@@ -177,6 +177,31 @@ impl Api {
         Ok(WithETag::new(changed.version.into(), changed.into()))
     }
 
+    /// Reinstate one cancelled room
+    ///
+    /// Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/reinstate",
+        method = "post",
+        operation_id = "reinstateStay"
+    )]
+    async fn reinstate_stay(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The id that the room had
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let found =
+            self.0.call(&call, contracts::reservations::ReinstateRoom { reservation, stay, expect }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+    }
+
     /// Reinstate a cancelled reservation
     ///
     /// It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not

@@ -26,7 +26,7 @@ pub(crate) struct Api(pub Shared);
 /// An invoice to issue.
 #[derive(Input)]
 struct InvoiceCreate {
-    /// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
+    /// The company or person that it is addressed to. Without one it is `simplified`, up to the limit of the hotel's country.
     buyer: Option<Buyer>,
     /// The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
     /// are invoiced on its account.
@@ -44,6 +44,9 @@ struct InvoiceCreate {
     /// The language of the document, such as `de` or `pt-PT`; by default the guest's.
     #[input(Option<Language>)]
     language: Option<String>,
+    /// Issues a plain bill, which is no tax document and needs no buyer.
+    #[input(sparse)]
+    plain_bill: bool,
 }
 
 /// The kind of a document.
@@ -113,6 +116,8 @@ pub(crate) struct Invoice {
     previous_hash: String,
     /// Whether it is marked as a test. Tests have their own series of numbers.
     test: bool,
+    /// `false` for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+    tax_document: bool,
     /// When it was issued or imported, or last changed.
     updated_at: edge::Instant,
 }
@@ -227,6 +232,7 @@ impl From<InvoiceStatus> for Invoice {
             credit_note_id: credit_note.map(|note| note.id.to_string()),
             hash: hexadecimal(invoice.hash),
             test: content.is_test,
+            tax_document: !content.is_bill && !content.seller.vat_id.is_empty(),
             previous_hash: hexadecimal(content.previous_hash),
             updated_at: updated_at.into(),
             buyer: invoice.buyer().cloned().map(Into::into),
@@ -252,7 +258,8 @@ impl Api {
     ) -> Result<Created<Invoice>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let InvoiceCreate { buyer, payer, line_numbers, prepaid_amount, payment_days, language } = new.0;
+        let InvoiceCreate { buyer, payer, line_numbers, prepaid_amount, payment_days, language, plain_bill } =
+            new.0;
         let hotel = self.0.call(&caller.call(), GetReservation { reservation }).await?.hotel;
         let letterhead = guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string();
         let request = IssueInvoice {
@@ -266,6 +273,7 @@ impl Api {
             is_test: self.0.links.sandbox,
             letterhead,
             expect,
+            as_bill: plain_bill,
         };
         Ok(created(self.0.call(&caller.call(), request).await?))
     }

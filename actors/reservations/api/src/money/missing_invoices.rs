@@ -34,12 +34,13 @@ struct UninvoicedPayer {
     simplified_total_max: Option<Money>,
 }
 
-/// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+/// A detail that an invoice needs: the hotel's `vat_id`, the address of its buyer, or the hotel's `taxes` or `without_vat`.
 #[derive(Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 enum InvoiceDetail {
     HotelVatId,
     BuyerAddress,
+    HotelTaxes,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
@@ -101,13 +102,15 @@ impl Api {
         }
         let hotel = self.0.hotel(&call, found.hotel).await?;
         let shown = |(payer, total): (reservations::Payer, i64)| {
-            let gap = InvoiceGap::of_seller(&hotel)
+            let gap = found
+                .gap_of_hotel(&hotel)
                 .or_else(|| InvoiceGap::without_buyer(&hotel, total, found.currency));
             let (missing_detail, simplified_total_max) = match gap {
                 Some(InvoiceGap::TaxNumber) => (Some(InvoiceDetail::HotelVatId), None),
                 Some(InvoiceGap::Address { limit }) => {
                     (Some(InvoiceDetail::BuyerAddress), Some(limit.into()))
                 }
+                Some(InvoiceGap::Taxes) => (Some(InvoiceDetail::HotelTaxes), None),
                 None => (None, None),
             };
             UninvoicedPayer {

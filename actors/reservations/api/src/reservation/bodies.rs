@@ -103,6 +103,9 @@ pub(super) struct ReservationCancel {
     /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel,
     /// which by default keeps nothing; guests and partners pay the fee that the policy sets.
     pub fee: Option<Money>,
+    /// For the hotel: the refund to a card waits for the end of the business day, so that a mistake can be reinstated without it.
+    #[input(sparse)]
+    pub refund_at_day_end: bool,
 }
 
 /// Applies changes to a guest, and adds those of the details to `details`.

@@ -39,6 +39,9 @@ struct StayCancel {
     /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
     /// that the room's policy sets.
     fee: Option<domain::Money>,
+    /// As for `cancelReservation`.
+    #[input(sparse)]
+    refund_at_day_end: bool,
 }
 
 /// How far a change is.
@@ -212,7 +215,13 @@ impl Api {
         let stay = api_types::stay_in_path(reservation, &stay_id)?;
         let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
-        let cancel = CancelRoom { reservation, expect, stay, penalty: cancellation.0.fee };
+        let cancel = CancelRoom {
+            reservation,
+            expect,
+            stay,
+            penalty: cancellation.0.fee,
+            refunds_at_day_end: cancellation.0.refund_at_day_end,
+        };
         if dry_run.0 {
             let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;

@@ -241,8 +241,9 @@ impl Api {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
-        let penalty = cancellation.0.fee;
-        let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
+        let ReservationCancel { fee: penalty, refund_at_day_end: refunds_at_day_end } = cancellation.0;
+        let cancelled =
+            self.0.call(&call, Cancel { reservation, expect, penalty, refunds_at_day_end }).await?;
         Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
     }
 

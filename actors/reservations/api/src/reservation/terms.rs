@@ -179,7 +179,7 @@ pub struct PaymentRequest {
 }
 
 /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
-/// to a charge of this amount.
+/// to a charge of this amount. With `outage` the guest has not been asked: staff has to check whether it was paid while the server was down.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case", remote = "RequestReason")]
 pub enum PaymentRequestReason {
@@ -188,6 +188,7 @@ pub enum PaymentRequestReason {
     ChargeFailed,
     AuthenticationRequired,
     NotAgreed,
+    Outage,
 }
 
 impl ReservationPayment {

@@ -188,6 +188,7 @@ impl Api {
         let call = caller.call();
         let locale = Locale::DEFAULT;
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        crate::require_staff(&caller, hotel.id, contracts::scope::IMPORTS_WRITE)?;
         let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
         if !dry_run.0 {
             api_types::claim_key(&self.0.client, &call, hotel.id.slot()).await?;

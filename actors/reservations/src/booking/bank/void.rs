@@ -29,7 +29,13 @@ pub(crate) fn voided(turn: &mut Turn<'_, Reservations>, request: PaymentVoided) 
     }
     if let Some(ReplacingPayment { method, mode, by, payer }) = replacement {
         let row = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed");
-        let payable = receipt::of_folio(&reservation, old.captured, payer, &row.hotel);
+        // Only cash is rounded.
+        let write_offs = reservation.folio.lines[since..].iter().filter(|line| line.item.is_write_off());
+        let exact = old.captured + write_offs.map(|line| line.amount).sum::<i64>();
+        let was_rounded =
+            old.method.is_some_and(|old| old.is_cash()) && row.hotel.in_cash(exact) == old.captured;
+        let amount = if was_rounded && exact > 0 { exact } else { old.captured };
+        let payable = receipt::of_folio(&reservation, amount, payer, &row.hotel);
         let tender =
             Tender::AtHotel { method, mode, invoice: old.invoice, by, value_date: old.value_date, is_erased };
         // The guest may be paying by card at this moment. That payment stays the open one.

@@ -54,7 +54,7 @@ pub(crate) fn add_stays(
     // The total with the new rooms is the baseline for later changes by the guest.
     reservation.changes.agreed_total = None;
     let change = terms::settle(&reservation, quote, 0, false, now);
-    take_effect(turn, &mut reservation, change, now);
+    take_effect(turn, &mut reservation, change, now, false);
     let new = reservation.stays.iter_mut().filter(|stay| stay.number > last);
     new.zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
     Ok(save(turn, reservation, now))

@@ -1,8 +1,8 @@
 //! Cancels one of several rooms, for the fee that its policy sets. The other rooms are unchanged.
 
 use contracts::reservations::{
-    CancelRoom, CancelledBy, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
-    Reservation, Status, StayChange, StayState, check_children,
+    CancelRoom, CancelledBy, CancelledRoom, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS,
+    Quote, Refusal, Reservation, Status, StayChange, StayState, check_children,
 };
 use domain::Hotel;
 use group::Turn;
@@ -11,7 +11,7 @@ use super::{change_hold, kept_nights, pending, take_effect, terms};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::sale::unpaid;
 use crate::booking::{find_expected, find_visible, save};
-use crate::folio::{self, Posting, split};
+use crate::folio::{Posting, split};
 use crate::inventory::room_nights;
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
@@ -31,11 +31,9 @@ pub(crate) fn cancel_room(
     let mut reservation =
         split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay))?;
     let now = clock::now(turn, hotel.id);
-    let caller = Caller { principal: turn.caller(), is_staff: access::is_desk(turn.caller(), hotel.id) };
+    let is_staff = access::is_desk(turn.caller(), hotel.id);
+    let caller = Caller { principal: turn.caller(), is_staff };
     let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
-    if folio::is_full(&reservation) {
-        return Err(Refusal::TooManyChanges { limit: super::CHANGES_MAX });
-    }
     // If the whole payment is refunded, the remaining rooms are unpaid, and the limits on unpaid bookings
     // apply.
     if !caller.is_staff && change.refund > 0 && change.refund == reservation.paid() {
@@ -60,7 +58,15 @@ pub(crate) fn cancel_room(
     reservation
         .cancelled_stays
         .extend(reservation.stays.iter().find(|stay| stay.number == request.stay).cloned());
-    take_effect(turn, &mut reservation, change, now);
+    let part = reservation.stay(request.stay).and_then(|stay| reservation.part(stay.part_number)).cloned();
+    let extras_before = reservation.extras.clone();
+    let mut charges = Posting::before_cancellation(&reservation);
+    take_effect(turn, &mut reservation, change, now, request.refunds_at_day_end && is_staff);
+    charges.settlement.lines_after = reservation.folio.lines.len() as u32;
+    let extras_after = reservation.extras.clone();
+    let cancelled =
+        part.map(|part| CancelledRoom { stay: request.stay, part, charges, extras_before, extras_after });
+    reservation.changes.cancelled_rooms.extend(cancelled);
     let change = reservation.change().expect("a change was just made").clone();
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
 }

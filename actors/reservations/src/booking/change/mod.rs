@@ -27,7 +27,6 @@ use super::{cancel_open_payment, find_expected, find_visible, mail, record, save
 use crate::blocks::pick_up;
 use crate::booking::{lost_booking, portal_pause};
 use crate::clock::HotelClock;
-use crate::folio::refund::refund_overpayment;
 use crate::folio::{self, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
@@ -136,7 +135,7 @@ pub(crate) fn change_stay(
         hold_limits::begin(turn, id, counts);
         pending::begin(turn, &mut reservation, change);
     } else {
-        take_effect(turn, &mut reservation, change, now);
+        take_effect(turn, &mut reservation, change, now, false);
     }
     let change = reservation.change().expect("a change was just made").clone();
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
@@ -233,6 +232,7 @@ fn take_effect(
     reservation: &mut Reservation,
     change: StayChange,
     now: Timestamp,
+    refunds_at_day_end: bool,
 ) {
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
     let posting = Posting::at(turn, reservation, now);
@@ -240,7 +240,7 @@ fn take_effect(
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable, None);
     }
-    let refund = refund_overpayment(turn, reservation);
+    let refund = super::cancel::refund(turn, reservation, now, refunds_at_day_end);
     super::dues::mandate::stay_changed(turn, reservation);
     super::register::schedule(turn, reservation);
     if ends_earlier {

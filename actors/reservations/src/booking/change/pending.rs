@@ -62,6 +62,6 @@ pub(crate) fn pay(
     let both = room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new);
     room_nights::exchange(turn, reservation, &both, &new, now);
     hold_limits::end(turn, reservation.id, End::Settled);
-    take_effect(turn, reservation, pending.change, now);
+    take_effect(turn, reservation, pending.change, now, false);
     true
 }

@@ -2,7 +2,7 @@
 //! mailed a payment link, and staff sees the reservation until it is paid.
 //!
 //! A state that was restored or recovered collects nothing until the reconciliation has read the bank: the guest may have paid or
-//! cancelled in the period that was lost.
+//! cancelled in the period that was lost. After a gap it also waits for staff, who may have taken the money on paper.
 
 use contracts::payments::{CheckOpenPayment, NotPayable, Tender};
 use contracts::reservations::{
@@ -17,6 +17,8 @@ use protocol::Timestamp;
 use super::{mandate, open};
 use crate::access::require_version;
 use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
+use crate::books::losses;
+use crate::books::state::HELD_CHARGES;
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, POSTPONED, RECONCILED, Timer};
@@ -56,6 +58,9 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let mut reservation = before.clone();
     let now = clock::now(turn, before.hotel);
     collect(turn, &mut reservation, now);
+    if turn.has(&HELD_CHARGES, &(before.hotel, id)) && !losses::charges_wait(turn, before.hotel) {
+        turn.remove(&HELD_CHARGES, &(before.hotel, id));
+    }
     if reservation != before {
         save(turn, reservation, now);
     }
@@ -79,11 +84,19 @@ pub(in crate::booking) fn collect(
     let (min, max) = reservation.currency.charge_limits().into_inner();
     let automatic = reservation.automatic_at(now);
     let amount = automatic.collectable.min(max);
+    let held = (reservation.hotel, reservation.id);
+    let is_unconfirmed = turn.has(&HELD_CHARGES, &held)
+        || reservation.payment_request().is_some_and(|request| request.reason == RequestReason::Outage);
     match reservation.dues.collection {
         _ if amount < min => {}
-        _ if is_set_back(turn) => turn.put(&POSTPONED, &reservation.id, &()),
         Some(Collection::Requested(request))
             if request.reason != RequestReason::Staff && request.amount >= amount => {}
+        _ if losses::charges_wait(turn, reservation.hotel) => turn.put(&HELD_CHARGES, &held, &()),
+        None | Some(Collection::Requested(_)) if is_unconfirmed => {
+            let task = PaymentRequest { amount, at: now, reason: RequestReason::Outage };
+            reservation.dues.collection = Some(Collection::Requested(task));
+        }
+        _ if is_set_back(turn) => turn.put(&POSTPONED, &reservation.id, &()),
         Some(Collection::Charging { since, .. }) if turn.now() < since.plus_secs(WAIT_SECS) => {}
         _ if reservation.dues.open_payment.is_some() || reservation.pending_change().is_some() => {
             if let Some(payment) = reservation.dues.open_payment {

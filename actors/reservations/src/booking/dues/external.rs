@@ -28,6 +28,9 @@ pub(super) fn correct(
     if kind == ExternalAmount::PaidBackInCash && !hotel.takes_cash() {
         return Err(CashRefusal::TurnedOff.into());
     }
+    if kind == ExternalAmount::PaidBackInCash {
+        crate::books::cash_book::by_hand::require_cash(turn, hotel.id, amount - present)?;
+    }
     // No writes above this line, no refusals below it.
     let before = reservation.clone();
     let difference = amount - present;
@@ -84,7 +87,7 @@ pub(super) fn correct(
     Ok(PostedLine { number: reservation.folio.lines.len() as u32, reservation })
 }
 
-/// A portal collects at most the charges that it covers. Only credit is paid back, and no more than was paid in the former system.
+/// A portal collects at most the charges that it covers. Only credit is paid back, and no more than the hotel has kept or given.
 fn check_range(
     reservation: &Reservation,
     kind: ExternalAmount,
@@ -98,7 +101,7 @@ fn check_range(
         ExternalAmount::Collected => (0, reservation.transfers_max().values().sum()),
         ExternalAmount::PaidBefore | ExternalAmount::Paid => ((present - kept).max(0), AMOUNT_MAX),
         ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
-            (0, present + kept.min(reservation.booker_totals().credit))
+            (0, present + (kept + reservation.portal_goodwill()).min(reservation.booker_totals().credit))
         }
     };
     let increment = reservation.currency.rounding_increment();

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    BeyondCredit, ExplainRefund, FolioLine, InvalidField, Payer, PrepareRefund, ReceivedPayment, Refusal,
-    Reservation,
+    BeyondCredit, CashRefusal, ExplainRefund, FolioLine, InvalidField, Payer, PrepareRefund, PreparedRefund,
+    ReceivedPayment, Refusal, Reservation,
 };
 use contracts::scope;
 use domain::{Money, PaymentId};
@@ -15,6 +15,7 @@ use super::cash;
 use super::discounts::named_lines;
 use super::postings::{checked_reason, open_for_corrections, sign};
 use crate::booking::{find, find_with_scope};
+use crate::books::cash_book::by_hand;
 use crate::folio::Posting;
 use crate::folio::discounts::{left, rank};
 use crate::folio::remainders::NAMED;
@@ -24,7 +25,7 @@ use crate::{Reservations, access};
 pub(crate) fn prepare_refund(
     turn: &mut Turn<'_, Reservations>,
     request: &PrepareRefund,
-) -> Result<i64, Refusal> {
+) -> Result<PreparedRefund, Refusal> {
     let mut reservation = find(turn, request.reservation).ok_or(Refusal::NoSuchReservation)?;
     if !turn.caller().has_scope(scope::CLUSTER_MANAGE) {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
@@ -39,9 +40,15 @@ pub(crate) fn prepare_refund(
     if !(1..=request.left).contains(&amount) {
         return Err(out_of_range(request.left));
     }
+    if request.method.or(payment.method).is_some_and(|method| method.is_cash()) && !request.allows_overdraft {
+        let balance = by_hand::cash(turn, reservation.hotel);
+        if amount > balance.amount {
+            return Err(CashRefusal::Overdraft { balance }.into());
+        }
+    }
     // It is not on the folio, and all of it is owed.
     if payment.is_rejected() {
-        return Ok(amount);
+        return Ok(PreparedRefund { amount, discount: None });
     }
     // `payments` has lost its void.
     if !payment.is_accepted() {
@@ -64,7 +71,7 @@ pub(crate) fn prepare_refund(
         None | Some(BeyondCredit::DueAgain) => {
             // Nothing that anybody sees has changed, so it keeps its version.
             turn.put(&RESERVATIONS, &reservation.id, &reservation);
-            Ok(amount)
+            Ok(PreparedRefund { amount, discount: None })
         }
         Some(BeyondCredit::Discount) => {
             let posting = open_for_corrections(turn, &reservation)?;
@@ -75,7 +82,7 @@ pub(crate) fn prepare_refund(
             // No writes above this line, no refusals below it.
             let after = sign(turn, reservation, since, reason, posting).reservation;
             super::credit::audit_goodwill(turn, &before, &after, beyond);
-            Ok(amount)
+            Ok(PreparedRefund { amount, discount: Some(since as u32 + 1) })
         }
     }
 }

@@ -107,7 +107,11 @@ pub(in crate::booking) fn settle(reservation: &mut Reservation, payment: Payment
         mandate.unpaid = (mandate.unpaid - (amount - incidentals)).max(0);
     }
     mandate.ordered.retain(|(id, _)| *id != payment);
-    mandate.unpaid = due.map_or(mandate.unpaid, |due| due.min(mandate.unpaid));
+    let covered = due.map_or(0, |due| (mandate.unpaid - due).max(0));
+    mandate.unpaid -= covered;
+    for received in reservation.billing.payments.iter_mut().filter(|received| received.id == payment) {
+        received.of_mandate += covered;
+    }
 }
 
 fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {

@@ -47,7 +47,7 @@ pub(crate) fn post(turn: &mut Turn<'_, Reservations>, request: &PostMinibar) -> 
         if !(1..=MINIBAR_QUANTITY_MAX).contains(&quantity) {
             return Err(Refusal::Invalid(InvalidField::Quantity { max: MINIBAR_QUANTITY_MAX }));
         }
-        if folio::is_full(&reservation) {
+        if folio::takes_no_charges(&reservation) {
             return Err(Refusal::Invalid(InvalidField::FolioFull));
         }
         posting.incidental(&mut reservation, &once(article.into(), quantity, posting.today), Some(stay));

@@ -45,6 +45,9 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     } else {
         require_guest(&reservation)?;
         require_chargeable(turn, &reservation, stay)?;
+        if folio::takes_no_charges(&reservation) {
+            return Err(Refusal::Invalid(InvalidField::FolioFull));
+        }
     }
     let currency = reservation.currency;
     let since = reservation.folio.lines.len();
@@ -66,7 +69,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                 }));
             }
             let amount = check_amount(amount, AMOUNT_MAX)?;
-            let tax = included_tax(&hotel, tax)?;
+            let tax = included_tax(&hotel, tax, posting.today)?;
             let extra = Article { id: ExtraId(0), name: description, amount, tax, liability: None }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
@@ -175,6 +178,7 @@ pub(crate) fn reverse_line(
         posting.reverse_share(&mut reservation, reversed);
     } else {
         posting.reverse_posted(&mut reservation, reversed);
+        posting.restore_write_offs(&mut reservation, reversed);
     }
     // The guest may have paid the lower amount, and has not agreed to a second charge.
     if !is_charge && due == 0 {
@@ -227,9 +231,6 @@ pub(super) fn open_for_corrections(
 ) -> Result<Posting, Refusal> {
     if !reservation.was_confirmed() && reservation.folio.lines.is_empty() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
-    }
-    if folio::is_full(reservation) {
-        return Err(Refusal::Invalid(InvalidField::FolioFull));
     }
     Ok(Posting::at(turn, reservation, clock::now(turn, reservation.hotel)))
 }
@@ -361,12 +362,12 @@ pub(super) const fn once(extra: Extra, quantity: u32, from: Date) -> BookedExtra
 }
 
 /// The tax in a gross amount: none for the rate 0, or else the hotel's tax with this rate. A typing error must not open a tax account.
-fn included_tax(hotel: &Hotel, rate: Percent) -> Result<Option<ExtraTax>, Refusal> {
+fn included_tax(hotel: &Hotel, rate: Percent, date: Date) -> Result<Option<ExtraTax>, Refusal> {
     if rate.millionths() == 0 {
         return Ok(None);
     }
     let listed = hotel
-        .tax_of_charge(rate)
-        .ok_or_else(|| Refusal::UnlistedTaxRate { rates: hotel.rates_of_charges() })?;
+        .tax_of_charge(rate, date)
+        .ok_or_else(|| Refusal::UnlistedTaxRate { rates: hotel.rates_of_charges(date) })?;
     Ok(Some(ExtraTax { included: true, ..ExtraTax::from(listed) }))
 }

@@ -301,6 +301,7 @@ impl<'a> Recorder<'a> {
         // Saving increments the version to 1.
         let mut reservation = Reservation { version: 0, state: State::Confirmed, ..held };
         reservation.origin.source = external.source.clone();
+        reservation.origin.nights_before = external.details.nights_before;
         reservation.terms.is_day_use = details.is_day_use;
         for (stay, wanted) in reservation.stays.iter_mut().zip(&external.stays) {
             // A longer text names no room, and may be too long for a key.

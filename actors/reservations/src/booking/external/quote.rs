@@ -50,6 +50,7 @@ pub(super) fn checked(
     if !(1..=PARTS_MAX).contains(&external.stays.len()) {
         return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
     }
+    let hotel = &*hotel.after_nights(external.details.nights_before);
     let parts = external.stays.iter().map(|stay| of_stay(stay, hotel, zone));
     let mut quote = Quote::combine(parts.collect::<Result<_, _>>()?)?;
     let mut charges = external.details.charges.clone().unwrap_or_default();

@@ -47,7 +47,7 @@ pub(crate) fn insert(
             invite_to_review::schedule(turn, &reservation);
         }
     }
-    for at in reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at) {
+    for at in reservation.refunds_due_at() {
         clock.schedule(turn, at, id, Timer::SendRefund(id));
     }
     let rooms = room_nights::of_reservation(&reservation);

@@ -32,6 +32,7 @@ pub(crate) fn get_offers(
     }
     check_party(request.guests, request.rooms).map_err(|error| Refusal::Invalid(error.into()))?;
     let hotel = &crate::hotel::queries::hotel(view, request.hotel)?.hotel;
+    let hotel = &*hotel.after_nights(found.as_ref().map_or(0, |found| found.origin.nights_before));
     if !hotel.active {
         return Err(Refusal::Inactive);
     }

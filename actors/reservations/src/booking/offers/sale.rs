@@ -248,7 +248,7 @@ impl<'a> Sale<'a> {
         let unearned = (priced.unearned > 0).then_some(Share { part: priced.unearned, whole });
         let discounts = self.booked_discounts.clone().map(|booked| BookedDiscounts { unearned, ..booked });
         let nights = self.stay.nights().zip(priced.nightly.iter().copied());
-        let meals = plan.meal_amount.saturating_mul(people.guests.into());
+        let meals = plan.meal_amount.saturating_mul(domain::party::diners(people.guests, people.children));
         let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
         let [online, taxes_at_hotel] = [TaxDue::Online, TaxDue::AtHotel]
             .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));

@@ -140,7 +140,7 @@ pub(super) fn past_retention(
 pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGuest) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let id = reservation.id;
-    let hotel = reservation.hotel;
+    let (hotel, booker) = (reservation.hotel, reservation.booker.guest_id);
     let now = clock::now(turn, hotel);
     let urgency = request.cause.urgency();
     let is_retention = matches!(request.cause, ErasureCause::Retention(_));
@@ -193,7 +193,12 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
         }
     }
     save(turn, reservation, now);
-    if let ErasureCause::Record { guest, .. } = request.cause {
+    let record = if let ErasureCause::Record { guest, .. } = request.cause {
+        Some(guest)
+    } else {
+        booker.filter(|_| is_retention)
+    };
+    if let Some(guest) = record {
         guests::erase::remove_unused(turn, hotel, guest, now);
     }
     turn.request_vacuum(urgency);
@@ -245,6 +250,7 @@ fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestamp) {
     reservation.erase_keeping(keeps_documents);
+    reservation.billing.keeps_receipts = keeps_documents;
     // Saving then removes the guest records that have no other reservation.
     reservation.detach_guests();
     (reservation.dues.collection, reservation.booker.email_check.code) = (None, None);
@@ -351,6 +357,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         | Reply::Rooms(_)
         | Reply::Recorded(_)
         | Reply::Amount(_)
+        | Reply::PreparedRefund(_)
         | Reply::Deleted(_) => return,
     };
     let Some(mut present) = find(turn, stored.id) else {

@@ -89,7 +89,7 @@ pub(crate) fn review(turn: &mut Turn<'_, Reservations>, request: &ReviewSurge) -
             let Some(place) = open.iter().position(|one| one == id) else { continue };
             let Some(mut reservation) = find(turn, open.swap_remove(place)) else { continue };
             if cancels {
-                cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now);
+                cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now, false);
             } else {
                 reservation.booker.network = None;
                 save(turn, reservation, now);

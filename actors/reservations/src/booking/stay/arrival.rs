@@ -117,13 +117,16 @@ pub(super) fn follow_settlement(
     }
 }
 
-/// Sends the refunds for no-shows and early departures.
+/// Sends the refunds that have waited for the end of a day.
 pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     // The action may have been undone, or undone and recorded again with a new timer.
     let now = clock::now(turn, reservation.hotel);
     let settlements = reservation.stays.iter_mut().filter_map(|stay| stay.state.settlement_mut());
-    let due = settlements.filter_map(|settlement| settlement.refund_due_at.take_if(|at| *at <= now)).count();
+    let times = settlements
+        .map(|settlement| &mut settlement.refund_due_at)
+        .chain([&mut reservation.billing.refund_due_at]);
+    let due = times.filter_map(|due_at| due_at.take_if(|at| *at <= now)).count();
     if due == 0 {
         return;
     }

@@ -1,7 +1,7 @@
 //! Invites the guest to review a stay, a day after departure. Each stay has at most one invitation. The timer is set when the
 //! reservation is confirmed, and again when the stay ends earlier.
 
-use contracts::reservations::{Reservation, Status};
+use contracts::reservations::{Reservation, Status, StayStatus};
 use domain::{ReservationId, StayMail};
 use group::Turn;
 use protocol::Timestamp;
@@ -9,6 +9,7 @@ use protocol::Timestamp;
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
+use crate::indexes::STAYS;
 use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, zone};
 
@@ -25,11 +26,20 @@ pub(crate) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -
     time.on(reservation.departure().plus_days(1), &time_zone)
 }
 
+/// Whether the hotel has checked anybody in or out around this stay. Not every hotel does.
+fn records_arrivals(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+    let since = reservation.dates().check_in().plus_days(-30);
+    [StayStatus::InHouse, StayStatus::Departed].into_iter().any(|status| {
+        let prefix = (reservation.hotel, status as u8);
+        !turn.scan_after(&STAYS, &prefix, &(prefix.0, prefix.1, since, ReservationId(0), 0), 1).is_empty()
+    })
+}
+
 pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let has_stayed = match reservation.status() {
-        // Not every hotel records check-in and check-out.
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => true,
+        Status::CheckedIn | Status::CheckedOut => true,
+        Status::Confirmed => !records_arrivals(turn, &reservation),
         Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
     };
     let has_news = reservation.correspondence.review.is_none()

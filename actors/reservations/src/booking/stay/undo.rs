@@ -13,7 +13,7 @@ use crate::Reservations;
 use crate::booking::dues::collect;
 use crate::booking::save;
 use crate::booking::{end_pending_change, require_guest};
-use crate::folio::{self, Posting};
+use crate::folio::Posting;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 
@@ -40,8 +40,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         }
     };
     let today = times.business_date(&zone, now);
-    let is_full = reservation.timeline.len() >= TIMELINE_MAX + 4 * (reservation.stays.len() - 1)
-        || folio::is_full(&reservation);
+    let is_full = reservation.timeline.len() >= TIMELINE_MAX + 4 * (reservation.stays.len() - 1);
     let chosen = choose(&reservation, request.stay, |stay| {
         let final_at = match stay.state {
             // The refund is sent at this time, even if the hotel has since changed its end of day.

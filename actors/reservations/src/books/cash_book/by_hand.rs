@@ -1,21 +1,21 @@
 //! The entries that staff makes: cash put in and taken out, payouts, counts, and their reversals.
 
 use contracts::reservations::{
-    CASH_AMOUNT_MAX, CASH_REASON_CHARS_MAX, CashEntry, CashKind, CashRefusal, RecordCash, Refusal,
-    ReverseCashEntry,
+    CASH_AMOUNT_MAX, CASH_REASON_CHARS_MAX, CashEntry, CashKind, CashRefusal, LedgerAccount, Measure,
+    RecordCash, Refusal, ReverseCashEntry,
 };
 use contracts::scope;
 use domain::text::is_line;
-use domain::{Hotel, HotelId, Money};
+use domain::{Hotel, HotelId, Liability, Money};
 use group::Turn;
 
-use super::{CASH_ENTRIES, Drawer, post};
+use super::{CASH_ENTRIES, Drawer, post, transferred};
 use crate::books::{Books, Entering};
 use crate::state::HOTELS;
 use crate::{Reservations, access};
 
 pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordCash) -> Result<CashEntry, Refusal> {
-    let RecordCash { hotel, kind, amount, reason } = request;
+    let RecordCash { hotel, kind, amount, reason, allows_overdraft } = request;
     let hotel = open(turn, hotel)?;
     if !CashKind::BY_HAND.contains(&kind) {
         return Err(CashRefusal::NotByHand.into());
@@ -31,6 +31,14 @@ pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordCash) -> 
         return Err(CashRefusal::Reason.into());
     }
     let mut books = Books::current(turn, hotel.id);
+    if kind == CashKind::TipPayout && !allows_overdraft {
+        let tips =
+            Measure::Account { account: LedgerAccount::Liability { kind: Liability::Tips }, rate: None };
+        let owed = transferred::journal_balance(turn, &books, &tips).wrapping_neg();
+        if amount > owed {
+            return Err(CashRefusal::Overdraft { balance: Money::new(owed, books.currency) }.into());
+        }
+    }
     let drawer = Drawer::of(turn, &books);
     let amount = match kind {
         CashKind::CashIn => amount,
@@ -58,6 +66,22 @@ pub(crate) fn reverse(
     let drawer = Drawer::of(turn, &books);
     let next = drawer.next(turn, &books, CashKind::Reversal, found.amount.wrapping_neg());
     sign(turn, &mut books, drawer, CashEntry { reverses: Some(found.number), ..next })
+}
+
+/// The cash that is in the drawer by the cash book.
+pub(crate) fn cash(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Money {
+    let books = Books::current(turn, hotel);
+    Money::new(Drawer::of(turn, &books).balance, books.currency)
+}
+
+/// Refuses a payout that the drawer cannot cover. Staff records the cash that it has put in first.
+pub(crate) fn require_cash(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    amount: i64,
+) -> Result<(), Refusal> {
+    let balance = cash(turn, hotel);
+    if amount > balance.amount.max(0) { Err(CashRefusal::NotEnough { balance }.into()) } else { Ok(()) }
 }
 
 pub(super) fn is_reason(text: &str) -> bool {

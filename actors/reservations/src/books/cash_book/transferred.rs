@@ -85,20 +85,29 @@ pub(crate) fn finish(turn: &mut Turn<'_, Reservations>, books: &mut Books) {
 
 /// The balance of the journal's cash account: that of the sealed rows, and the sums of the days that are not sealed.
 pub(super) fn journal_cash(turn: &Turn<'_, Reservations>, books: &Books) -> i64 {
+    journal_balance(turn, books, &CASH)
+}
+
+/// The balance of an account, with the days that are open.
+pub(super) fn journal_balance(
+    turn: &Turn<'_, Reservations>,
+    books: &Books,
+    account: &contracts::reservations::Measure,
+) -> i64 {
     let month = first_of_month(books.sealing.date);
     let stored = [month, first_of_month(month.plus_days(-1))]
         .into_iter()
         .find_map(|month| turn.get(&BALANCES, &books.day_key(month)));
-    let mut cash = stored.map_or(0, |balances| balances.get(&CASH));
+    let mut balance = stored.map_or(0, |balances| balances.get(account));
     for (_, day) in turn.scan(&OPEN_DAYS, &(books.hotel, books.series), usize::MAX) {
-        cash = cash.wrapping_add(day.get(&CASH));
+        balance = balance.wrapping_add(day.get(account));
     }
     // The first rows of a day that is being sealed are in both.
     if let Some(last) = books.sealing.last {
         let rows = turn.scan(&JOURNAL, &books.day_key(books.sealing.date), usize::MAX);
         for (_, row) in rows.into_iter().filter(|(_, row)| row.origin.key() <= last) {
-            cash = cash.wrapping_sub(row.posted().by_account().get(&CASH));
+            balance = balance.wrapping_sub(row.posted().by_account().get(account));
         }
     }
-    cash
+    balance
 }

@@ -107,7 +107,7 @@ fn price(hotel: &Hotel, line: NewSaleLine, date: Date) -> Option<SaleLine> {
             Extra { amount: amount.unwrap_or(listed.amount), ..listed }
         }
         (None, Some(name), Some(amount), Some(rate)) if is_line(&name, DESCRIPTION_CHARS_MAX) => {
-            let rule = if rate.millionths() == 0 { None } else { Some(hotel.tax_of_charge(rate)?) };
+            let rule = if rate.millionths() == 0 { None } else { Some(hotel.tax_of_charge(rate, date)?) };
             let tax = rule.map(|rule| ExtraTax { included: true, ..ExtraTax::from(rule) });
             Article { id: ExtraId(0), name, amount, tax, liability: None }.into()
         }

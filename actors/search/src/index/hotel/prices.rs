@@ -70,7 +70,8 @@ impl IndexedHotel {
             .stay
             .nights()
             .filter_map(|night| Some((night, room.night_price(query, plan, night, self.currency)?)));
-        let meals = plan.meal_amount.saturating_mul(query.guests.into());
+        let meals =
+            plan.meal_amount.saturating_mul(domain::party::diners(query.guests, query.occupancy().children));
         let price = pricing::price_stay(nights, 1, meals, &self.taxes, self.currency);
         let tourist_taxes = tourist_tax::added(&self.tourist_taxes, query.occupancy(), self.currency);
         Some((nightly, price.total.saturating_add(tourist_taxes).saturating_add(charges)))

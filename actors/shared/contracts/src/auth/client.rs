@@ -49,6 +49,8 @@ pub struct ClientProfile {
     pub revoked_at: Option<Timestamp>,
     /// Until when the previous secret stays valid, after a rotation.
     pub overlap_until: Option<Timestamp>,
+    /// The user who has created it or taken it over, if that is known.
+    pub created_by: Option<domain::UserId>,
 }
 
 impl ClientProfile {

@@ -56,6 +56,22 @@ pub struct RevokeHotelClient {
     pub client_id: String,
 }
 
+/// Makes the caller the creator of one of the clients of [`ListHotelClients`], so that it outlasts the role of the earlier one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE).sensitive())]
+pub struct TakeOverHotelClient {
+    pub hotel: HotelId,
+    pub client_id: String,
+}
+
+/// A user's roles have changed. Revokes the clients that the user has made for hotels that they no longer manage.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = protocol::Access::services(&["users"]))]
+pub struct RevokeClientsOf {
+    pub user: domain::UserId,
+    pub kept_hotels: Vec<HotelId>,
+}
+
 /// Lists the clients that [`CreateHotelClient`] could have made, also those of an operator, the oldest first. Revoked ones are left out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<ClientProfile>, route = Route::SINGLE, access = crate::any_of!(STAFF_READ))]

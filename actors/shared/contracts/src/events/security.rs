@@ -142,6 +142,10 @@ kinds! {
     UncertifiedCash = "uncertified_cash.acknowledged",
     /// The same for issuing invoices.
     UncertifiedInvoices = "uncertified_invoices.acknowledged",
+    /// A price or a promotion leaves less than half, saved cards can be charged more, or the register is kept for less time.
+    SettingsRelaxed = "settings.relaxed",
+    /// A manager has taken a client over from its creator.
+    ClientTakenOver = "client.taken_over",
 }
 
 /// The role in an entry about a role or an invitation.

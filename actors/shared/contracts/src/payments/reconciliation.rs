@@ -57,6 +57,11 @@ impl Reconciled {
         self.generation != generation
     }
 
+    /// Treats the state as rolled back, until a pass that begins after now has caught up.
+    pub const fn set_back(&mut self, generation: u32) {
+        (self.generation, self.pass) = (generation.wrapping_sub(1), None);
+    }
+
     /// The reply of a shard with this generation to [`GetReconciledUntil`].
     pub const fn reply(self, generation: u32) -> ReconciledUntil {
         ReconciledUntil {

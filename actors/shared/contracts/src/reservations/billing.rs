@@ -31,6 +31,10 @@ pub struct Billing {
     /// Its amounts that [settlements](super::SettleBookings) have posted, for each portal and agent.
     #[impersonal]
     pub settled: Vec<super::BookingItem>,
+    /// When the refund of a cancellation is sent, if it waits for the end of the day.
+    pub refund_due_at: Option<protocol::Timestamp>,
+    /// Whether the guest is erased, and `payments` still has receipts with the buyer's address.
+    pub keeps_receipts: bool,
 }
 
 impl Billing {

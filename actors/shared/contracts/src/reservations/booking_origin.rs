@@ -22,6 +22,8 @@ pub struct BookingOrigin {
     /// Whether it is a test booking whose bank has been replaced. It then has no guest records, no register
     /// entries, and no task in the night audit.
     pub is_discarded: bool,
+    /// If it is a later part of a stay that is too long for one reservation, the nights before it.
+    pub nights_before: u16,
 }
 
 impl BookingOrigin {

@@ -104,6 +104,10 @@ pub enum CashRefusal {
         balance: domain::Money,
     },
     NoSuchEntry,
+    /// A payout exceeds the `balance` of the drawer or of the tips, and staff has not confirmed that.
+    Overdraft {
+        balance: domain::Money,
+    },
 }
 
 impl From<CashRefusal> for super::Refusal {
@@ -123,6 +127,8 @@ pub struct RecordCash {
     pub amount: i64,
     /// A payout needs one.
     pub reason: Option<String>,
+    /// Staff has confirmed a payout of more tips than are owed.
+    pub allows_overdraft: bool,
 }
 
 /// Reverses a manual entry. The reversal is posted on the current business day. Repeating it returns the same

@@ -201,6 +201,9 @@ pub struct Changes {
     pub agreed_total: Option<i64>,
     /// The latest payment that was started for a change. It pays for nothing else.
     pub payment: Option<PaymentId>,
+    /// The rooms that can be [reinstated](super::ReinstateRoom).
+    #[impersonal]
+    pub cancelled_rooms: Vec<super::CancelledRoom>,
 }
 
 /// A change that is awaiting payment.

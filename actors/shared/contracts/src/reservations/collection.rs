@@ -63,6 +63,8 @@ pub enum RequestReason {
     AuthenticationRequired,
     /// The amount is beyond the [mandate](super::Mandate) of the saved card.
     NotAgreed,
+    /// The amount fell due around an outage that nobody has confirmed, so it may have been paid. The guest has not been asked.
+    Outage,
 }
 
 impl RequestReason {
@@ -74,6 +76,7 @@ impl RequestReason {
             Self::ChargeFailed => "charge_failed",
             Self::AuthenticationRequired => "authentication_required",
             Self::NotAgreed => "not_agreed",
+            Self::Outage => "outage",
         }
     }
 }

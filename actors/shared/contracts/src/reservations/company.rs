@@ -258,6 +258,8 @@ pub enum CompanyRefusal {
     WriteOffOfCredit,
     /// A settlement names no booking, too many, or one without an open item.
     NothingToSettle { max: u32 },
+    /// The credit is needed for charges that are due, and have not been billed.
+    CreditCoversCharges,
 }
 
 impl CompanyRefusal {
@@ -278,6 +280,7 @@ impl CompanyRefusal {
             Self::PeriodTooLong { .. } => "to",
             Self::NotFound
             | Self::OnlyReversals
+            | Self::CreditCoversCharges
             | Self::NoAddress
             | Self::HasInvoice
             | Self::TooManyAllocations { .. }

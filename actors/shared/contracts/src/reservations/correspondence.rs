@@ -28,4 +28,7 @@ pub struct Correspondence {
     pub keys_sent_at: Option<Timestamp>,
     /// Whether a mail was held back by the daily limit of staff's mail, and none has been sent again since.
     pub has_unsent_mail: bool,
+    /// When the text on keys was last sent to any address, and the day of departure at that time.
+    #[impersonal]
+    pub keys_known: Option<(Timestamp, domain::Date)>,
 }

@@ -26,7 +26,7 @@ pub struct GuestDetails {
     #[personal(erased = None)]
     pub arrival: Option<TimeOfDay>,
     /// Who receives the invoice. Receipts show it.
-    #[personal(kept, erased = None)]
+    #[personal(erased = None)]
     pub invoice: Option<InvoiceAddress>,
     /// The country of residence (ISO 3166-1 alpha-2), for statistics.
     pub country: Option<String>,

@@ -119,6 +119,8 @@ pub struct ExternalDetails {
     pub collected: i64,
     /// See [`ChannelPayment::VirtualCard`](crate::channels::ChannelPayment::VirtualCard).
     pub has_virtual_card: bool,
+    /// See [`BookingOrigin::nights_before`](super::BookingOrigin::nights_before).
+    pub nights_before: u16,
 }
 
 /// An incidental or a fee. Discounts are deducted from the prices that they reduce.

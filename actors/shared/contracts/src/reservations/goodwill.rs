@@ -22,7 +22,7 @@ pub enum BeyondCredit {
 /// that it has made is a task. Only a discount is sensitive here: the refund itself is checked and logged by `payments`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
-    reply = i64,
+    reply = PreparedRefund,
     route = Route::Slot(self.reservation.slot()),
     access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE),
 )]
@@ -47,6 +47,17 @@ pub struct PrepareRefund {
     pub lines: Vec<u32>,
     /// The reason of the discount.
     pub reason: Option<String>,
+    /// Staff has confirmed a payout of more cash than the cash book has.
+    pub allows_overdraft: bool,
+}
+
+/// The reply to [`PrepareRefund`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PreparedRefund {
+    /// In minor units.
+    pub amount: i64,
+    /// The line of the discount that was posted for it. It is reversed if the refund is refused.
+    pub discount: Option<u32>,
 }
 
 /// Makes the choice for the [unexplained](super::ReceivedPayment::unexplained) refunds of a payment. Repeating it changes nothing.

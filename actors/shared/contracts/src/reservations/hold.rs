@@ -105,6 +105,8 @@ pub struct Cancel {
     pub expect: Option<u32>,
     /// The cancellation fee that the hotel keeps. Only the hotel may set it; `None` means no fee when the hotel cancels.
     pub penalty: Option<Money>,
+    /// For staff: the refund waits for the end of the business day, so that a mistake can be taken back without it.
+    pub refunds_at_day_end: bool,
 }
 
 /// Cancels one of several rooms, on the same terms as [`Cancel`]. It is a change that takes effect
@@ -120,6 +122,8 @@ pub struct CancelRoom {
     pub stay: u16,
     /// See [`Cancel::penalty`].
     pub penalty: Option<Money>,
+    /// See [`Cancel::refunds_at_day_end`].
+    pub refunds_at_day_end: bool,
 }
 
 /// Previews the result of [`CancelRoom`].

@@ -107,6 +107,8 @@ pub struct InvoiceContent {
     /// A credit note has the same form as its invoice.
     #[impersonal]
     pub form: InvoiceForm,
+    /// Whether it is a plain bill and no tax document: it has a series of its own, and states no VAT. A credit note is like its document.
+    pub is_bill: bool,
 }
 
 /// How an invoice was issued, which determines its addressee. Stored: variants are only appended.
@@ -152,7 +154,7 @@ pub struct InvoicedBooking {
 /// The personal data of an [`InvoicedBooking`].
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoicedGuests {
-    /// The guests of the first few rooms.
+    /// The guests of its rooms.
     pub names: Vec<String>,
     /// The booker's reference, such as the number of an agent's voucher.
     pub reference: Option<String>,
@@ -305,7 +307,7 @@ impl Invoice {
 impl InvoiceContent {
     /// Whether it has a buyer and the seller's tax number, which EN 16931 requires.
     pub fn has_xml(&self) -> bool {
-        self.form != InvoiceForm::Simplified && !self.seller.vat_id.is_empty()
+        self.form != InvoiceForm::Simplified && !self.seller.vat_id.is_empty() && !self.is_bill
     }
 
     /// The sum of the lines.
@@ -385,6 +387,8 @@ pub struct IssueInvoice {
     pub letterhead: String,
     /// Refused if the reservation has another version.
     pub expect: Option<u32>,
+    /// Issues a [bill](InvoiceContent::is_bill), because the buyer's address is needed and cannot be had.
+    pub as_bill: bool,
 }
 
 /// Cancels an invoice in full, so that its charges can be invoiced again. The folio does not change. Repeating it returns the same

@@ -13,6 +13,8 @@ pub enum InvoiceGap {
     TaxNumber,
     /// The payer's, because the total is above the limit for simplified invoices.
     Address { limit: Money },
+    /// The hotel has not said which tax is due on its nights.
+    Taxes,
 }
 
 impl InvoiceGap {
@@ -32,7 +34,7 @@ impl InvoiceGap {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WithheldInvoice {
     pub payer: Payer,
-    /// Otherwise it lacked only the hotel's tax number.
+    /// Otherwise it lacked only the hotel's tax number or taxes.
     pub lacks_address: bool,
 }
 
@@ -44,6 +46,12 @@ impl Reservation {
         own.copied().filter(|one| !(one.lacks_address && has_address))
     }
 
+    /// The gap that only the hotel's settings can close.
+    pub fn gap_of_hotel(&self, hotel: &Hotel) -> Option<InvoiceGap> {
+        let is_decided = self.dates().nights().all(|night| hotel.has_tax_decision(night));
+        InvoiceGap::of_seller(hotel).or((!is_decided).then_some(InvoiceGap::Taxes))
+    }
+
     /// The first detail that its [missing invoices](Self::missing_invoices) are known to lack, with the hotel's present settings.
     pub fn invoice_gap(&self, hotel: &Hotel) -> Option<InvoiceGap> {
         let of_payer = |(payer, total): (Payer, i64)| {
@@ -51,6 +59,6 @@ impl Reservation {
                 .filter(|one| one.lacks_address && self.booker.erased_at.is_none())?;
             InvoiceGap::without_buyer(hotel, total, self.currency)
         };
-        InvoiceGap::of_seller(hotel).or_else(|| self.uninvoiced_totals().into_iter().find_map(of_payer))
+        self.gap_of_hotel(hotel).or_else(|| self.uninvoiced_totals().into_iter().find_map(of_payer))
     }
 }

@@ -44,8 +44,13 @@ pub struct MissingInvoice {
 
 impl Reservation {
     /// Guests' valid invoices with a charge that has since been reversed or reduced, unless a later invoice
-    /// includes the correction.
+    /// includes the correction. Also those that list a payment which has been voided.
     pub fn outdated_invoices(&self) -> Vec<&Invoiced> {
+        let changed = self.invoices_with_changed_charges();
+        self.valid_invoices().filter(|one| changed.contains(one) || self.unpaid_part(one) > one.due).collect()
+    }
+
+    fn invoices_with_changed_charges(&self) -> Vec<&Invoiced> {
         let mut valid: Vec<_> = self.valid_invoices().collect();
         if !valid.is_empty() {
             let open = self.lines_to_invoice();
@@ -62,13 +67,19 @@ impl Reservation {
 
     /// A company that has an outdated invoice.
     pub fn company_with_outdated_invoice(&self) -> Option<CompanyId> {
+        self.outdated_company_invoice(None).map(|one| one.company)
+    }
+
+    /// The first outdated invoice of this company, or else of any.
+    pub fn outdated_company_invoice(&self, of: Option<CompanyId>) -> Option<&super::CompanyInvoiced> {
         self.valid_company_invoices().next()?;
         let open = self.lines_on_account();
-        let outdated = self.valid_company_invoices().find(|one| {
-            let own = open.iter().filter(|(company, ..)| *company == one.company);
-            self.is_outdated(&one.lines, own.map(|(.., line)| *line))
-        });
-        outdated.map(|one| one.company)
+        self.valid_company_invoices().filter(|one| of.is_none_or(|company| company == one.company)).find(
+            |one| {
+                let own = open.iter().filter(|(company, ..)| *company == one.company);
+                self.is_outdated(&one.lines, own.map(|(.., line)| *line))
+            },
+        )
     }
 
     /// Whether an invoice of a guest or a company has to be corrected.
@@ -114,7 +125,8 @@ impl Reservation {
             matches!(self.state, State::Cancelled { .. })
                 && self.folio.sum_of(self.payer_of_invoice(one), FolioItem::is_charge) == 0
         };
-        let mut outdated = self.outdated_invoices().into_iter().filter(|_| self.has_automatic_invoices());
+        let mut outdated =
+            self.invoices_with_changed_charges().into_iter().filter(|_| self.has_automatic_invoices());
         outdated.find(|one| one.form != InvoiceForm::Written || is_free(one))
     }
 
@@ -124,11 +136,11 @@ impl Reservation {
             .filter(move |one| one.form == InvoiceForm::Simplified && self.payer_of_invoice(one) == payer)
     }
 
-    /// A payer's [`Self::lines_to_invoice`], plus the charges on the simplified invoices that a new invoice
+    /// A payer's [`Self::lines_to_invoice`], plus the charges on the simplified invoices and bills that a new invoice
     /// would replace.
     pub fn lines_for_new_invoice(&self, payer: Payer) -> Vec<(u32, &FolioLine)> {
         let mut without = self.clone();
-        without.billing.invoices.retain(|one| one.form != InvoiceForm::Simplified);
+        without.billing.invoices.retain(|one| one.form != InvoiceForm::Simplified && !one.is_bill);
         let numbers: BTreeSet<u32> =
             without.lines_to_invoice().into_iter().map(|(number, _)| number).collect();
         (1..)

@@ -39,6 +39,8 @@ pub struct Invoiced {
     pub mailed_at: Option<Timestamp>,
     /// The same for its credit note.
     pub credit_note_mailed_at: Option<Timestamp>,
+    /// See [`InvoiceContent::is_bill`](super::InvoiceContent::is_bill). An invoice replaces it.
+    pub is_bill: bool,
 }
 
 impl Invoiced {
@@ -180,7 +182,7 @@ impl Reservation {
     }
 
     /// [`Invoiced::due`], and the listed payments that were voided since.
-    fn unpaid_part(&self, invoiced: &Invoiced) -> i64 {
+    pub(super) fn unpaid_part(&self, invoiced: &Invoiced) -> i64 {
         let is_voided = |index: u32| {
             self.billing
                 .payments

@@ -37,6 +37,9 @@ pub struct CashEntryCreate {
     /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
     #[input(Option<Text<1, CASH_REASON_CHARS_MAX>>)]
     pub reason: Option<String>,
+    /// Confirms a `tip_payout` of more than the tips that are owed.
+    #[input(sparse)]
+    pub allow_overdraft: bool,
 }
 
 impl CashEntryCreate {
@@ -48,7 +51,13 @@ impl CashEntryCreate {
             ManualCashKind::TipPayout => CashKind::TipPayout,
             ManualCashKind::Count => CashKind::Count,
         };
-        RecordCash { hotel, kind, amount: self.amount, reason: self.reason }
+        RecordCash {
+            hotel,
+            kind,
+            amount: self.amount,
+            reason: self.reason,
+            allows_overdraft: self.allow_overdraft,
+        }
     }
 }
 

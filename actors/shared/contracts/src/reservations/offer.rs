@@ -155,7 +155,7 @@ impl Quote {
 
     /// The part of a night's price that is for the meals of all guests, in minor units.
     pub fn meals(&self) -> i64 {
-        self.meal_amount.saturating_mul(self.guests.into())
+        self.meal_amount.saturating_mul(domain::party::diners(self.guests, &self.children))
     }
 }
 

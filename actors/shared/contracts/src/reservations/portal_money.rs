@@ -3,6 +3,8 @@
 //! The amount that a portal collects is transferred from the guest's balance to the portal's account. The transfer is never more than
 //! the charges that it covers, so it never becomes credit that the hotel would owe without having had the money.
 //!
+//! A discount is the hotel's own gift: the portal owes as much as before, and the guest has credit.
+//!
 //! For example, a portal collects 300 for three nights, and the guest leaves after one. The transfer falls to 100, and a task asks what
 //! the portal will pay. If it keeps 150, staff enters a fee of 50, and the transfer rises to 150.
 
@@ -133,9 +135,15 @@ impl Reservation {
             ExternalAmount::PaidBefore => (was_paid || self.was_imported()).then(|| folio.paid_before()),
             ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
                 let item = FolioItem::PaidBack { method: kind.method()? };
-                (was_paid || has_payment).then(|| folio.sum(|own| *own == item))
+                let amount = folio.sum(|own| *own == item);
+                (was_paid || has_payment || self.portal_goodwill() > 0 || amount != 0).then_some(amount)
             }
         }
+    }
+
+    /// The discounts on charges that the portal has collected. The hotel pays them out.
+    pub fn portal_goodwill(&self) -> i64 {
+        (-self.folio.sum_of_guests(|item| *item == FolioItem::Discount)).min(self.folio.collected())
     }
 
     /// The portal's rooms that were cancelled, by either side.
@@ -172,12 +180,13 @@ impl Reservation {
         self.folio.lines.iter().filter(|line| self.is_portal_fee(line)).map(|line| line.amount).sum()
     }
 
-    /// The payer, the date and the amount of each charge or discount that a portal's money can cover: the price of its rooms and their
+    /// The payer, the date and the amount of each charge that a portal's money can cover: the price of its rooms and their
     /// fees, unless a company pays them.
     pub fn covered_charges(&self) -> Vec<(Payer, Date, i64)> {
         let folio = &self.folio;
-        let charges =
-            folio.lines.iter().filter(|line| line.item.is_charge() && line.payer.company().is_none());
+        let charges = folio.lines.iter().filter(|line| {
+            line.item.is_charge() && line.item != FolioItem::Discount && line.payer.company().is_none()
+        });
         let parts = charges.flat_map(|line| folio.parts_of(line)).map(|(part, _)| part);
         parts
             .filter(|part| part.item.is_in_room_price() || part.item.is_fee() || part.is_day_price())
@@ -194,7 +203,8 @@ impl Reservation {
         }
         for (payer, amount) in &mut covered {
             let unpaid = self.folio.sum_of(*payer, |item| {
-                item.is_charge() || matches!(item, FolioItem::PaidElsewhere | FolioItem::PaidAtChannel)
+                (item.is_charge() && *item != FolioItem::Discount)
+                    || matches!(item, FolioItem::PaidElsewhere | FolioItem::PaidAtChannel)
             });
             *amount = unpaid.min(*amount).max(0);
         }

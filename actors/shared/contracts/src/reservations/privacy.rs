@@ -190,6 +190,15 @@ pub struct RequestVacuum {
     pub slot: Slot,
 }
 
+/// A colleague may no longer read the hotel's bookings. If its mails go to that person's address, it loses the address and the
+/// emergency list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = protocol::Access::services(&["users"]))]
+pub struct StopHotelMails {
+    pub hotel: HotelId,
+    pub address: AddressHash,
+}
+
 /// Records a hotel's export in the security log before its first byte is read. An export is sensitive as a whole, also if it has
 /// few people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -213,7 +222,7 @@ impl Reservation {
     }
 
     pub fn has_buyer_on_receipts(&self) -> bool {
-        self.booker.details.invoice.is_some() && self.was_paid()
+        self.billing.keeps_receipts || (self.booker.details.invoice.is_some() && self.was_paid())
     }
 
     /// The date of its last invoice or posting. Each receipt has a posting.

@@ -55,9 +55,17 @@ impl Reservation {
         self.stays.iter().filter_map(date).max().filter(|_| self.status() == Status::CheckedOut)
     }
 
-    /// When the next refund of a no-show or an early departure is sent.
+    /// When the next refund of a no-show, an early departure or a cancellation is sent.
     pub fn refund_due_at(&self) -> Option<Timestamp> {
-        self.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at).min()
+        self.refunds_due_at().min()
+    }
+
+    /// The times of all such refunds.
+    pub fn refunds_due_at(&self) -> impl Iterator<Item = Timestamp> {
+        self.stays
+            .iter()
+            .filter_map(|stay| stay.state.settlement()?.refund_due_at)
+            .chain(self.billing.refund_due_at)
     }
 
     /// The amount to be refunded at [that time](Self::refund_due_at), in minor units. A change of stay

@@ -33,6 +33,8 @@ pub struct ReceivedPayment {
     pub invoice: Option<InvoiceId>,
     /// Its refunds have this payer, and so have its lines, except the [shares](Reservation::shares_of_payment) for other guests.
     pub payer: Payer,
+    /// How much less the saved card can be charged because of it. A void gives that back.
+    pub of_mandate: i64,
 }
 
 /// The effect of a payment on the folio. Stored: variants are only appended.
@@ -93,6 +95,7 @@ impl ReceivedPayment {
             value_date: None,
             invoice: None,
             payer: Payer::Booker,
+            of_mandate: 0,
         }
     }
 

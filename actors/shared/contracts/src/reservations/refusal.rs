@@ -163,6 +163,10 @@ pub enum Refusal {
     Enquiry(super::EnquiryRefusal),
     /// The caller, or all staff of the hotel, has mailed too many recipients within 24 hours.
     MailLimitReached { retry_after_secs: u32 },
+    /// After a gap, no document is issued until staff has said whether data is missing.
+    NumbersInDoubt,
+    /// An invoice above this total needs a buyer.
+    NeedsBuyer { limit: Money },
 }
 
 /// Why a currency is in use.

@@ -25,6 +25,28 @@ pub struct Reinstate {
     pub expect: Option<u32>,
 }
 
+/// [`Reinstate`] for one room that was cancelled alone, while the others are confirmed or in house. Repeating it changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct ReinstateRoom {
+    pub reservation: ReservationId,
+    /// The number of the stay.
+    pub stay: u16,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+}
+
+/// What the cancellation of one room has taken from its reservation, besides the stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancelledRoom {
+    pub stay: u16,
+    pub part: super::BookedPart,
+    pub charges: super::CancelledCharges,
+    /// These return, unless a change has replaced `extras_after`.
+    pub extras_before: Vec<domain::BookedExtra>,
+    pub extras_after: Vec<domain::BookedExtra>,
+}
+
 /// Why a cancelled reservation cannot be reinstated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NotReinstatable {

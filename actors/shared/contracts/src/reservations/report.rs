@@ -234,6 +234,10 @@ pub struct NightAudit {
     pub enquiries: u32,
     /// The number of open faults in rooms.
     pub faults: u32,
+    /// The first night for which the hotel has not said which tax is due.
+    pub untaxed_from: Option<Date>,
+    /// The room types on sale whose count exceeds their numbered rooms, each with the number of these.
+    pub missing_doors: Vec<(domain::RoomTypeId, u32)>,
 }
 
 /// A task for staff about a stay or a reservation.
@@ -271,6 +275,8 @@ pub enum AuditTask {
     KeysWithheld,
     /// See [`Correspondence::has_unsent_mail`](super::Correspondence::has_unsent_mail).
     UnsentMail,
+    /// A guest who has the text on keys has cancelled or postponed the stay, and the text has not been changed since.
+    KeysExposed,
 }
 
 /// A night on which more rooms of a type are taken than exist.

@@ -76,6 +76,7 @@ impl Reservation {
             test_bank: None,
             is_demo: false,
             is_discarded: false,
+            nights_before: 0,
         };
         let booker = Booker {
             owner,

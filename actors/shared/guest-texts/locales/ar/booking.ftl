@@ -127,3 +127,4 @@ offer-open = قبول العرض أو رفضه
 welcome-title = قبل وصولك إلى { $hotel }
 keys-title = مفاتيحك في { $hotel }
 thanks-title = شكرًا لإقامتك في { $hotel }
+refund-sent-at = يُرسَل المبلغ المسترد في { $at }.

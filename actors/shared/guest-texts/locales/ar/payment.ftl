@@ -75,3 +75,6 @@ bill-as-booked = جميع الأسعار شاملة الضرائب. يعرض ك�
 bill-for = كشف حساب باسم
 bill-credit = رصيد لصالحك
 bill-on-account = مقيّد على حساب الشركة
+invoice-no-tax-document = هذا الكشف ليس فاتورة ضريبية.
+receipt-void-title = أُلغي الإيصال { $number } من { $hotel }
+receipt-void-text = سجّلنا دفعة عن طريق الخطأ، لذا لم يعد الإيصال { $number } صالحًا. تعرض صفحة حجزك ما تم دفعه.

@@ -127,3 +127,4 @@ offer-open = Angebot annehmen oder ablehnen
 welcome-title = Vor Ihrer Anreise: { $hotel }
 keys-title = Ihre Schlüssel: { $hotel }
 thanks-title = Vielen Dank für Ihren Aufenthalt: { $hotel }
+refund-sent-at = Die Erstattung wird am { $at } gesendet.

@@ -78,3 +78,4 @@ emergency-inspected = Geprüft
 
 surge-title = Ungewöhnlich viele Buchungen ohne Karte
 surge-mail = Innerhalb eines Tages sind über Ihre Website ungewöhnlich viele Buchungen ohne Zahlung und ohne Karte eingegangen. Möglicherweise blockiert jemand Ihre Zimmer. Hier können Sie die Buchungen prüfen und gemeinsam stornieren:
+emergency-card = Karte wird am { $date } mit { $amount } belastet

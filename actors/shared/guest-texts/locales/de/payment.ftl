@@ -75,3 +75,6 @@ bill-as-booked = Alle Preise enthalten die Steuern. Die Abrechnung zeigt den gan
 bill-for = Abrechnung für
 bill-credit = Ihr Guthaben
 bill-on-account = Auf das Firmenkonto gebucht
+invoice-no-tax-document = Dieser Beleg ist keine Rechnung im steuerlichen Sinn.
+receipt-void-title = Die Quittung { $number } von { $hotel } ist ungültig
+receipt-void-text = Wir haben eine Zahlung irrtümlich erfasst. Die Quittung { $number } gilt daher nicht mehr. Auf der Seite Ihrer Buchung sehen Sie, was bezahlt ist.

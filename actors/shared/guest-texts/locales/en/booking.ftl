@@ -130,3 +130,4 @@ offer-open = Accept or decline the offer
 welcome-title = Before you arrive at { $hotel }
 keys-title = Your keys for { $hotel }
 thanks-title = Thank you for staying at { $hotel }
+refund-sent-at = The refund is sent on { $at }.

@@ -81,3 +81,4 @@ emergency-inspected = Inspected
 
 surge-title = Unusually many bookings without a card
 surge-mail = Within one day, your website has taken unusually many bookings with neither a payment nor a card. Somebody may be blocking your rooms. You can check them here, and cancel them together:
+emergency-card = card will be charged { $amount } on { $date }

@@ -127,3 +127,4 @@ offer-open = Aceptar o rechazar la oferta
 welcome-title = Antes de su llegada: { $hotel }
 keys-title = Sus llaves: { $hotel }
 thanks-title = Gracias por su estancia: { $hotel }
+refund-sent-at = El reembolso se enviará el { $at }.

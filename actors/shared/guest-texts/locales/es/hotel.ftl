@@ -78,3 +78,4 @@ emergency-inspected = Revisada
 
 surge-title = Más reservas sin tarjeta de lo habitual
 surge-mail = En un solo día, su sitio web ha recibido muchas más reservas sin pago ni tarjeta de lo habitual. Puede que alguien esté bloqueando sus habitaciones. Aquí puede revisarlas y cancelarlas a la vez:
+emergency-card = se cobrarán { $amount } a la tarjeta el { $date }

@@ -127,3 +127,4 @@ offer-open = Accepter ou refuser l’offre
 welcome-title = Avant votre arrivée : { $hotel }
 keys-title = Vos clés : { $hotel }
 thanks-title = Merci de votre séjour : { $hotel }
+refund-sent-at = Le remboursement sera envoyé le { $at }.

@@ -78,3 +78,4 @@ emergency-inspected = Contrôlée
 
 surge-title = Nombre inhabituel de réservations sans carte
 surge-mail = En une journée, votre site a reçu un nombre inhabituel de réservations sans paiement ni carte. Quelqu’un bloque peut-être vos chambres. Vous pouvez les vérifier ici et les annuler en une fois :
+emergency-card = carte débitée de { $amount } le { $date }

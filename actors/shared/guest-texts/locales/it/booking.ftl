@@ -114,3 +114,4 @@ offer-open = Accetta o rifiuta l’offerta
 welcome-title = Prima del suo arrivo presso { $hotel }
 keys-title = Le sue chiavi per { $hotel }
 thanks-title = Grazie per aver soggiornato presso { $hotel }
+refund-sent-at = Data di invio del rimborso: { $at }.

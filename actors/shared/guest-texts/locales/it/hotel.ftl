@@ -72,3 +72,4 @@ emergency-clean = Pulita
 emergency-inspected = Controllata
 surge-title = Numero insolito di prenotazioni senza carta
 surge-mail = In un giorno il suo sito ha ricevuto un numero insolito di prenotazioni senza pagamento né carta. Qualcuno potrebbe voler bloccare le sue camere. Qui può controllarle e cancellarle tutte insieme:
+emergency-card = addebito di { $amount } sulla carta il { $date }

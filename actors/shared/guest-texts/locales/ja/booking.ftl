@@ -127,3 +127,4 @@ offer-open = ご提案を承諾または辞退する
 welcome-title = ご到着前のご案内：{ $hotel }
 keys-title = 鍵のご案内：{ $hotel }
 thanks-title = ご宿泊ありがとうございました：{ $hotel }
+refund-sent-at = 返金は{ $at }に行われます。

@@ -75,3 +75,6 @@ bill-as-booked = 料金はすべて税込です。本明細書には、ご予約
 bill-for = 宛名
 bill-credit = お預かり残高
 bill-on-account = 会社へのご請求分
+invoice-no-tax-document = この明細書は適格請求書ではありません。
+receipt-void-title = { $hotel }の領収書 { $number } は無効になりました
+receipt-void-text = お支払いを誤って記録したため、領収書 { $number } は無効です。お支払い済みの金額はご予約のページでご確認いただけます。

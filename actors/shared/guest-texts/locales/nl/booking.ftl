@@ -114,3 +114,4 @@ offer-open = Offerte accepteren of afwijzen
 welcome-title = Voor uw aankomst bij { $hotel }
 keys-title = Uw sleutels voor { $hotel }
 thanks-title = Bedankt voor uw verblijf bij { $hotel }
+refund-sent-at = De terugbetaling wordt verstuurd op { $at }.

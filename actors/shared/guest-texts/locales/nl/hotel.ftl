@@ -72,3 +72,4 @@ emergency-clean = Schoon
 emergency-inspected = Gecontroleerd
 surge-title = Ongewoon veel boekingen zonder kaart
 surge-mail = Uw website heeft binnen één dag ongewoon veel boekingen zonder betaling of kaart ontvangen. Mogelijk blokkeert iemand uw kamers. Hier kunt u ze controleren en in één keer annuleren:
+emergency-card = kaart wordt op { $date } belast met { $amount }

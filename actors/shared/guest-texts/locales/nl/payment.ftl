@@ -70,3 +70,6 @@ bill-as-booked = Alle prijzen zijn inclusief belastingen. De rekening toont het 
 bill-for = Rekening voor
 bill-credit = Uw tegoed
 bill-on-account = Op rekening van het bedrijf
+invoice-no-tax-document = Deze rekening is geen btw-factuur.
+receipt-void-title = Kwitantie { $number } van { $hotel } is ongeldig
+receipt-void-text = We hebben per ongeluk een betaling vastgelegd, dus kwitantie { $number } is niet meer geldig. Op de pagina van uw boeking ziet u wat er is betaald.

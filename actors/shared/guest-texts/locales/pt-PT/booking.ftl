@@ -127,3 +127,4 @@ offer-open = Aceitar ou recusar a proposta
 welcome-title = Antes da sua chegada a { $hotel }
 keys-title = As suas chaves para { $hotel }
 thanks-title = Obrigado pela sua estadia em { $hotel }
+refund-sent-at = O reembolso será enviado em { $at }.

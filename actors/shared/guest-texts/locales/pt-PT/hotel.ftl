@@ -78,3 +78,4 @@ emergency-inspected = Verificado
 
 surge-title = Número invulgar de reservas sem cartão
 surge-mail = Num só dia, o seu site recebeu um número invulgar de reservas sem pagamento nem cartão. Alguém pode estar a bloquear os seus quartos. Pode verificá-las aqui e cancelá-las em conjunto:
+emergency-card = o cartão será cobrado em { $amount } a { $date }

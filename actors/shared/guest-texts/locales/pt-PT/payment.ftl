@@ -75,3 +75,6 @@ bill-as-booked = Todos os preços incluem impostos. A conta mostra toda a estadi
 bill-for = Conta de
 bill-credit = A seu favor
 bill-on-account = Lançado na conta da empresa
+invoice-no-tax-document = Este documento não serve de fatura.
+receipt-void-title = O recibo { $number } de { $hotel } foi anulado
+receipt-void-text = Registámos um pagamento por engano, pelo que o recibo { $number } já não é válido. A página da sua reserva mostra o que foi pago.

@@ -127,3 +127,4 @@ offer-open = Aceitar ou recusar a proposta
 welcome-title = Antes da sua chegada: { $hotel }
 keys-title = As suas chaves: { $hotel }
 thanks-title = Agradecemos sua estadia: { $hotel }
+refund-sent-at = O reembolso será enviado em { $at }.

@@ -78,3 +78,4 @@ emergency-inspected = Inspecionado
 
 surge-title = Número incomum de reservas sem cartão
 surge-mail = Em um só dia, o seu site recebeu um número incomum de reservas sem pagamento nem cartão. Alguém pode estar bloqueando os seus quartos. Aqui você pode conferi-las e cancelá-las de uma vez:
+emergency-card = o cartão será cobrado em { $amount } em { $date }

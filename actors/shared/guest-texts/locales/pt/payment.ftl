@@ -75,3 +75,6 @@ bill-as-booked = Todos os preços incluem impostos. A conta mostra toda a estadi
 bill-for = Conta de
 bill-credit = A seu favor
 bill-on-account = Lançado na conta da empresa
+invoice-no-tax-document = Esta conta não é um documento fiscal.
+receipt-void-title = O recibo { $number } de { $hotel } foi anulado
+receipt-void-text = Registramos um pagamento por engano, por isso o recibo { $number } não é mais válido. A página da sua reserva mostra o que foi pago.

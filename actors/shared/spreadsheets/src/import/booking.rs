@@ -23,6 +23,8 @@ struct Piece {
     paid: i64,
     collected: i64,
     has_card: bool,
+    /// The nights of its room in earlier periods.
+    nights_before: u16,
 }
 
 /// `None` if a row has an error, or all are left out.
@@ -85,6 +87,7 @@ pub(super) fn read(
             paid: pieces.iter().map(|piece| piece.paid).sum(),
             details: ExternalDetails {
                 is_day_use: pieces[0].is_day_use,
+                nights_before: pieces.iter().map(|piece| piece.nights_before).min().unwrap_or(0),
                 commission: std::mem::take(&mut commission),
                 collected: pieces.iter().map(|piece| piece.collected).sum(),
                 has_virtual_card: pieces.iter().any(|piece| piece.has_card),
@@ -161,7 +164,9 @@ fn grouped(entries: &[Entry], guest: &Guest, to: &Destination<'_>) -> Option<Vec
             let kind = if follows { ExternalStatus::CheckedIn } else { status };
             let key = (!takes_place(status), period, is_day_use.then_some(entry.check_in), kind as u8);
             let has_card = entry.details.has_virtual_card;
-            let piece = Piece { stay, status, is_day_use, paid, collected: collected[nth], has_card };
+            let nights_before = (dates.check_in().0 - entry.check_in.0) as u16;
+            let piece =
+                Piece { stay, status, is_day_use, paid, collected: collected[nth], has_card, nights_before };
             groups.entry(key).or_default().push(piece);
         }
     }

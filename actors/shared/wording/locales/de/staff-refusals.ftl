@@ -76,7 +76,7 @@ refused-no-such-feed = Diesen Kalender gibt es nicht.
 refused-nothing-to-invoice = Diese Leistungen ergeben keinen abrechenbaren Betrag. Um eine Rechnung zu korrigieren, stornieren Sie sie zuerst.
 refused-invoices-disabled = Rechnungen sind für dieses Hotel ausgeschaltet. Schreiben Sie sie in Ihrem zertifizierten System, oder bitten Sie die Hotelleitung, sie unter Landesvorschriften einzuschalten.
 refused-is-credit-note = Eine Stornorechnung lässt sich nicht stornieren. Bitte stellen Sie eine neue Rechnung aus.
-refused-charges-paused = Daten wurden wiederhergestellt, und die Zahlungen werden mit der Bank abgeglichen. Bitte versuchen Sie es in einigen Minuten erneut.
+refused-charges-paused = Nach einer Wiederherstellung oder einem Ausfall werden die Zahlungen mit der Bank abgeglichen. Bitte versuchen Sie es in einigen Minuten erneut.
 refused-not-agreed = Die hinterlegte Karte kann mit höchstens { $amount } belastet werden. Senden Sie für mehr einen Zahlungslink.
 refused-overstayed = Die Gäste wurden nicht ausgecheckt, weil die Nächte nach ihrem Abreisetag nicht berechnet sind.
 invalid-no-owner = Eine Buchung muss von einem Benutzer, einem Gast oder einem Partner angelegt werden.
@@ -335,3 +335,7 @@ refused-mail-limit = Das Tageslimit für E-Mail-Empfänger ist erreicht. Bitte v
    *[other] { $hours } Stunden
   } erneut, oder nutzen Sie Ihr E-Mail-Programm.
 refused-no-keys-text = Das Hotel hat für die Sprache dieses Gastes keinen Text zu Schlüsseln und Türcodes.
+refused-numbers-in-doubt = Der Server war eine Weile außer Betrieb, die nächste Nummer könnte schon vergeben sein. Beantworten Sie zuerst die Frage unter „Heute“.
+refused-needs-buyer = Eine Rechnung über mehr als { $limit } braucht Namen und Anschrift des Empfängers.
+refused-overdraft = Laut den Büchern sind für diese Auszahlung nur { $amount } da. Prüfen Sie den Betrag. Stimmt er, bestätigen Sie, dass Sie mehr auszahlen.
+refused-credit-covers-charges = Dieses Guthaben wird für fällige Leistungen gebraucht. Rechnen Sie diese zuerst ab, und zahlen Sie dann den Rest aus.

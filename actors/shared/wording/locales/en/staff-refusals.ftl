@@ -78,7 +78,7 @@ refused-no-such-feed = There is no such calendar feed.
 refused-nothing-to-invoice = These charges add up to nothing that can be invoiced. To correct an invoice, cancel it first.
 refused-invoices-disabled = Invoices are turned off for this hotel. Write them in your certified system, or ask a manager to turn them on under Country rules.
 refused-is-credit-note = A credit note cannot be cancelled. Please issue a new invoice.
-refused-charges-paused = Data was restored, and payments are being compared with the bank. Please try again in a few minutes.
+refused-charges-paused = After a restore or an outage, payments are being compared with the bank. Please try again in a few minutes.
 refused-not-agreed = The saved card can be charged at most { $amount }. For more, send a payment link.
 refused-overstayed = The guests were not checked out, because the nights after their departure are not on the folio.
 invalid-no-owner = A booking must be made by a user, a guest or a partner.
@@ -338,3 +338,7 @@ refused-mail-limit = The daily limit of email recipients has been reached. Pleas
    *[other] { $hours } hours
   }, or use your email program.
 refused-no-keys-text = The hotel has no text on keys and door codes for this guest’s language.
+refused-numbers-in-doubt = The server was not running for a while, so the next number may be in use. Answer the question on Today first.
+refused-needs-buyer = An invoice of more than { $limit } needs the buyer’s name and address.
+refused-overdraft = The books have only { $amount } for this payout. Check the amount. If it is right, confirm that you pay out more.
+refused-credit-covers-charges = This credit is needed for charges that are due. Bill them first, and then pay out the rest.

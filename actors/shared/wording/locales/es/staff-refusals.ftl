@@ -76,7 +76,7 @@ refused-no-such-feed = Este calendario iCal no existe.
 refused-nothing-to-invoice = Estos cargos no suman nada facturable. Para corregir una factura, anúlela primero.
 refused-invoices-disabled = Las facturas están desactivadas en este hotel. Emítalas en su sistema certificado o pida a dirección que las active en Normas del país.
 refused-is-credit-note = Una rectificativa no se puede anular. Emita una factura nueva.
-refused-charges-paused = Se han restaurado datos y los pagos se están conciliando con el banco. Inténtelo en unos minutos.
+refused-charges-paused = Tras una restauración o una interrupción, los pagos se están conciliando con el banco. Inténtelo en unos minutos.
 refused-not-agreed = En la tarjeta guardada se pueden cargar como máximo { $amount }. Para más, envíe un enlace de pago.
 refused-overstayed = No se ha hecho el check-out porque las noches posteriores a la fecha de salida no están en la cuenta.
 invalid-no-owner = Una reserva debe hacerla un usuario, un huésped o un colaborador.
@@ -332,3 +332,7 @@ refused-mail-limit = Se ha alcanzado el límite diario de destinatarios. Intént
    *[other] { $hours } horas
 } o use su programa de correo.
 refused-no-keys-text = El hotel no tiene un texto de llaves y códigos para el idioma de este huésped.
+refused-numbers-in-doubt = El servidor estuvo parado un tiempo y el siguiente número podría estar en uso. Responda primero a la pregunta de «Hoy».
+refused-needs-buyer = Una factura de más de { $limit } necesita el nombre y la dirección del destinatario.
+refused-overdraft = Los libros solo tienen { $amount } para este pago. Compruebe el importe. Si es correcto, confirme que paga más.
+refused-credit-covers-charges = Este saldo hace falta para cargos ya vencidos. Factúrelos primero y pague después el resto.

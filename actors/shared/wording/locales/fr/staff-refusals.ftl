@@ -76,7 +76,7 @@ refused-no-such-feed = Ce calendrier iCal n’existe pas.
 refused-nothing-to-invoice = Le total de ces prestations ne laisse rien à facturer. Pour corriger une facture, annulez-la d’abord.
 refused-invoices-disabled = La facturation est désactivée pour cet hôtel. Facturez dans votre logiciel certifié, ou demandez à un responsable de l’activer dans Règles du pays.
 refused-is-credit-note = Un avoir ne peut pas être annulé. Émettez une nouvelle facture.
-refused-charges-paused = Des données ont été restaurées, et les paiements sont en cours de rapprochement avec la banque. Réessayez dans quelques minutes.
+refused-charges-paused = Après une restauration ou une panne, les paiements sont en cours de rapprochement avec la banque. Réessayez dans quelques minutes.
 refused-not-agreed = La carte enregistrée peut être débitée de { $amount } au plus. Au-delà, envoyez un lien de paiement.
 refused-overstayed = Le check-out n’a pas été fait, car les nuits après la date de départ ne sont pas sur la note.
 invalid-no-owner = Une réservation doit être faite par un utilisateur, un client ou un partenaire.
@@ -332,3 +332,7 @@ refused-mail-limit = La limite quotidienne de destinataires est atteinte. Réess
    *[other] { $hours } heures
 }, ou utilisez votre messagerie.
 refused-no-keys-text = L’hôtel n’a pas de texte sur les clés et codes d’accès pour la langue de ce client.
+refused-numbers-in-doubt = Le serveur a été arrêté un moment, le prochain numéro est peut-être déjà utilisé. Répondez d’abord à la question sur « Aujourd’hui ».
+refused-needs-buyer = Une facture de plus de { $limit } doit porter le nom et l’adresse du destinataire.
+refused-overdraft = Les comptes n’ont que { $amount } pour ce versement. Vérifiez le montant. S’il est exact, confirmez que vous versez davantage.
+refused-credit-covers-charges = Ce crédit couvre des prestations dues. Facturez-les d’abord, puis versez le reste.

@@ -76,7 +76,7 @@ refused-no-such-feed = Questo calendario iCal non esiste.
 refused-nothing-to-invoice = Da questi addebiti non risulta nulla da fatturare. Per correggere una fattura, prima la storni.
 refused-invoices-disabled = Le fatture sono disattivate per questo hotel. Le emetta nel suo sistema certificato o chieda a un manager di attivarle in Norme nazionali.
 refused-is-credit-note = Una nota di credito non si può stornare. Emetta una nuova fattura.
-refused-charges-paused = I dati sono stati ripristinati ed è in corso il confronto dei pagamenti con la banca. Riprovi tra qualche minuto.
+refused-charges-paused = Dopo un ripristino o un’interruzione è in corso il confronto dei pagamenti con la banca. Riprovi tra qualche minuto.
 refused-not-agreed = Sulla carta salvata si possono addebitare al massimo { $amount }. Per importi maggiori invii un link di pagamento.
 refused-overstayed = Il check-out non è stato effettuato perché le notti successive alla data di partenza non sono sul conto.
 invalid-no-owner = Una prenotazione deve essere effettuata da un utente, un ospite o un partner.
@@ -327,3 +327,7 @@ refused-mail-limit = È stato raggiunto il limite giornaliero di destinatari. Ri
    *[other] { $hours } ore
 } o usi il suo programma di posta.
 refused-no-keys-text = L’hotel non ha un testo su chiavi e codici di accesso per la lingua di questo ospite.
+refused-numbers-in-doubt = Il server è rimasto fermo per un po’ e il prossimo numero potrebbe essere già in uso. Rispondi prima alla domanda in «Oggi».
+refused-needs-buyer = Una fattura oltre { $limit } richiede nome e indirizzo del destinatario.
+refused-overdraft = In contabilità ci sono solo { $amount } per questo pagamento. Controlla l’importo. Se è giusto, conferma che paghi di più.
+refused-credit-covers-charges = Questo credito serve per addebiti già dovuti. Fatturali prima, poi rimborsa il resto.

@@ -76,7 +76,7 @@ refused-no-such-feed = Este calendário iCal não existe.
 refused-nothing-to-invoice = A soma destes encargos não dá nada a faturar. Para corrigir uma fatura, anule-a primeiro.
 refused-invoices-disabled = As faturas estão desativadas neste hotel. Emita-as no seu programa certificado ou peça a um gerente que as ative em Regras do país.
 refused-is-credit-note = Uma nota de crédito não pode ser anulada. Emita uma nova fatura.
-refused-charges-paused = Os dados foram restaurados e os pagamentos estão a ser conferidos com o banco. Tente novamente dentro de alguns minutos.
+refused-charges-paused = Após um restauro ou uma interrupção, os pagamentos estão a ser conferidos com o banco. Tente novamente dentro de alguns minutos.
 refused-not-agreed = No cartão guardado pode cobrar no máximo { $amount }. Para mais, envie um link de pagamento.
 refused-overstayed = O check-out não foi feito, porque as noites após a data de saída não estão na conta.
 invalid-no-owner = A reserva tem de ser feita por um utilizador, um hóspede ou um parceiro.
@@ -332,3 +332,7 @@ refused-mail-limit = Foi atingido o limite diário de destinatários. Tente nova
    *[other] { $hours } horas
 } ou use o seu programa de e-mail.
 refused-no-keys-text = O hotel não tem texto sobre chaves e códigos de porta para o idioma deste hóspede.
+refused-numbers-in-doubt = O servidor esteve parado algum tempo e o próximo número pode já estar em uso. Responda primeiro à pergunta em «Hoje».
+refused-needs-buyer = Uma fatura de mais de { $limit } precisa do nome e da morada do destinatário.
+refused-overdraft = A contabilidade só tem { $amount } para este pagamento. Verifique o valor. Se estiver certo, confirme que paga mais.
+refused-credit-covers-charges = Este crédito é necessário para encargos já devidos. Fature-os primeiro e pague depois o resto.

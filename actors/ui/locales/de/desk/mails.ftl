@@ -30,3 +30,5 @@ desk-keys-withheld-hint = Diese Gäste haben Ihren Text zu Schlüsseln und Türc
 desk-keys-no-email = Keine E-Mail-Adresse
 desk-keys-unsecured = Weder bezahlt noch garantiert
 desk-keys-missed = Bezahlt oder garantiert, aber nicht automatisch gesendet
+desk-keys-exposed = Türcode bekannt, aber kein Aufenthalt
+desk-keys-exposed-hint = Diese Gäste haben Ihren Text zu Schlüsseln erhalten und dann storniert oder verschoben. Ändern Sie den Code und den Text. Die Aufgabe endet auch nach den gebuchten Nächten.

@@ -30,3 +30,5 @@ desk-keys-withheld-hint = These guests have not got your text on keys and door c
 desk-keys-no-email = No email address
 desk-keys-unsecured = Not paid or guaranteed
 desk-keys-missed = Paid or guaranteed, but not sent automatically
+desk-keys-exposed = Door code known without a stay
+desk-keys-exposed-hint = These guests got your text on keys, and then cancelled or postponed. Change the code and the text. The task also ends after the booked nights.

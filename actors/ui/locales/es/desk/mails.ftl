@@ -30,3 +30,5 @@ desk-keys-withheld-hint = Estos huéspedes no han recibido su texto de llaves y 
 desk-keys-no-email = Sin dirección de correo
 desk-keys-unsecured = Sin pago ni garantía
 desk-keys-missed = Pagada o garantizada, pero sin envío automático
+desk-keys-exposed = Código de acceso conocido sin estancia
+desk-keys-exposed-hint = Estos huéspedes recibieron su texto de llaves y después cancelaron o aplazaron. Cambie el código y el texto. La tarea también termina tras las noches reservadas.

@@ -30,3 +30,5 @@ desk-keys-withheld-hint = Ces clients n’ont pas reçu votre texte sur les clé
 desk-keys-no-email = Pas d’adresse e-mail
 desk-keys-unsecured = Ni payée ni garantie
 desk-keys-missed = Payée ou garantie, mais sans envoi automatique
+desk-keys-exposed = Code d’accès connu sans séjour
+desk-keys-exposed-hint = Ces clients ont reçu votre texte sur les clés, puis ont annulé ou reporté. Changez le code et le texte. La tâche prend aussi fin après les nuits réservées.

@@ -30,3 +30,5 @@ desk-keys-withheld-hint = Questi ospiti non hanno ricevuto il suo testo su chiav
 desk-keys-no-email = Senza e-mail
 desk-keys-unsecured = Né pagata né garantita
 desk-keys-missed = Pagata o garantita, ma senza invio automatico
+desk-keys-exposed = Codice di accesso noto senza soggiorno
+desk-keys-exposed-hint = Questi ospiti hanno ricevuto il suo testo sulle chiavi e poi hanno annullato o rinviato. Cambi il codice e il testo. L’attività termina anche dopo le notti prenotate.

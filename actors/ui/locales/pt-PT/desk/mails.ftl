@@ -30,3 +30,5 @@ desk-keys-withheld-hint = Estes hóspedes não receberam o seu texto sobre chave
 desk-keys-no-email = Sem e-mail
 desk-keys-unsecured = Não paga nem garantida
 desk-keys-missed = Paga ou garantida, mas sem envio automático
+desk-keys-exposed = Código de porta conhecido sem estadia
+desk-keys-exposed-hint = Estes hóspedes receberam o seu texto sobre chaves e depois cancelaram ou adiaram. Mude o código e o texto. A tarefa também termina após as noites reservadas.

@@ -21,6 +21,8 @@ struct Cancellation {
     fee: i64,
     #[input(Option<Amount>)]
     amount: Option<i64>,
+    #[input(default)]
+    refund_now: bool,
 }
 
 #[derive(Clone, Copy, Input)]
@@ -43,6 +45,8 @@ struct CancelPage {
     /// The fee can exceed the amount paid.
     is_on_credit: bool,
     has_card: bool,
+    /// Whether a refund would go to a card.
+    was_paid_by_card: bool,
 }
 
 template!(CancelPage, "desk/booking/cancel.html");
@@ -62,7 +66,13 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         return Ok(context.redirect_with(&link.booking, "", done));
     }
     let (total, refund, fee) = if let Some(stay) = link.stay {
-        let cancel = CancelRoom { reservation: reservation.id, expect: None, stay, penalty: None };
+        let cancel = CancelRoom {
+            reservation: reservation.id,
+            expect: None,
+            stay,
+            penalty: None,
+            refunds_at_day_end: false,
+        };
         let change = match context.attempt(&desk.call, PreviewCancelRoom { cancel }).await? {
             Ok(change) => change,
             Err(refusal) => {
@@ -91,6 +101,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         takes_fee: reservation.status() != Status::Held && (refund > 0 || reservation.fee_max() > 0),
         is_on_credit: reservation.owes_fees_in_full(),
         has_card: reservation.dues.card.is_some(),
+        was_paid_by_card: reservation.accepted_payments().any(|payment| payment.is_at_bank()),
     };
     desk.show(&mut context, Section::Other, &title, &page)
 }
@@ -103,7 +114,8 @@ async fn send(
     stay: Option<u16>,
 ) -> Result<Option<String>, PageError> {
     let locale = context.locale;
-    let Cancellation { keep, fee, amount } = form.value.clone();
+    let Cancellation { keep, fee, amount, refund_now } = form.value.clone();
+    let refunds_at_day_end = !refund_now;
     let kept = match (keep, amount) {
         (Keep::Nothing, None) => 0,
         (Keep::Fee, None) => fee,
@@ -117,11 +129,15 @@ async fn send(
     let penalty = Some(Money::new(kept, before.currency));
     let (call, expect): (_, Option<u32>) = (form.keyed(context, &desk.call), form.opened_with());
     let refund = if let Some(stay) = stay {
-        let result = context.client().call(&call, CancelRoom { reservation, expect, stay, penalty }).await;
-        result.map(|cancelled| cancelled.change.refund)
+        let result = context
+            .client()
+            .call(&call, CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end })
+            .await;
+        result.map(|cancelled| (cancelled.change.refund, cancelled.reservation.billing.refund_due_at))
     } else {
-        let result = context.client().call(&call, Cancel { reservation, expect, penalty }).await;
-        result.map(|cancelled| before.refund_with(cancelled.penalty()))
+        let result =
+            context.client().call(&call, Cancel { reservation, expect, penalty, refunds_at_day_end }).await;
+        result.map(|cancelled| (before.refund_with(cancelled.penalty()), cancelled.billing.refund_due_at))
     };
     let notice = |refund: i64| match (stay, refund, format::amount(locale, refund, before.currency)) {
         (None, 0, _) => text!(locale, "desk-booking-cancelled"),
@@ -129,5 +145,10 @@ async fn send(
         (Some(_), 0, _) => text!(locale, "desk-room-cancelled"),
         (Some(_), _, back) => text!(locale, "desk-room-cancelled-with-refund", refund = back),
     };
-    Ok(outcome(context, form, refund)?.map(notice))
+    let with_date = |(refund, due_at): (i64, Option<protocol::Timestamp>)| {
+        let at = due_at.filter(|_| refund > 0).map(|at| format::instant(locale, at, &desk.hotel.time_zone));
+        let later = at.map(|at| text!(locale, "desk-refund-sent-at", at = at));
+        locale.language.join_sentences(&[notice(refund)].into_iter().chain(later).collect::<Vec<_>>())
+    };
+    Ok(outcome(context, form, refund)?.map(with_date))
 }

@@ -173,6 +173,7 @@ const fn request_title(reason: RequestReason) -> &'static str {
         RequestReason::ChargeFailed => "desk-charge-failed",
         RequestReason::AuthenticationRequired => "desk-authentication-required",
         RequestReason::NotAgreed => "desk-due-beyond-mandate",
+        RequestReason::Outage => "desk-due-after-outage",
     }
 }
 

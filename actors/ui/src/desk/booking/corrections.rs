@@ -163,15 +163,37 @@ pub(in crate::desk) async fn reverse(
     redirect(&mut context, done, &back)
 }
 
+/// The number and the description of each room that can be reinstated alone.
+pub(super) fn cancelled_rooms(Opened { desk, reservation }: &Opened) -> Vec<(u16, String)> {
+    let goes_on = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
+    let is_kept = |number| reservation.changes.cancelled_rooms.iter().any(|room| room.stay == number);
+    let stays = reservation
+        .cancelled_stays
+        .iter()
+        .filter(|stay| goes_on && is_kept(stay.number) && desk.today < stay.check_out());
+    let name = |stay: &contracts::reservations::Stay| {
+        [&stay.room_name].into_iter().chain(&stay.guest_name).cloned().collect::<Vec<_>>().join(" · ")
+    };
+    stays.map(|stay| (stay.number, name(stay))).collect()
+}
+
 #[handler]
 pub(in crate::desk) async fn reinstate(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let ReasonInput { reason } = Form::of_button(&context, &fields)?;
-    let request = Reinstate { reservation: opened.reservation.id, reason, expect: None };
-    let reinstated = context.client().call(&opened.desk.call, request).await;
+    let (reservation, call) = (opened.reservation.id, &opened.desk.call);
+    let reinstated = if let Some(stay) = fields.one::<input::Int<1, 65_535>, u16>("room") {
+        context.check_form(&fields)?;
+        context
+            .client()
+            .call(call, contracts::reservations::ReinstateRoom { reservation, stay, expect: None })
+            .await
+    } else {
+        let ReasonInput { reason } = Form::of_button(&context, &fields)?;
+        context.client().call(call, Reinstate { reservation, reason, expect: None }).await
+    };
     let done = reinstated.map(|_| text!(context.locale, "desk-booking-reinstated"));
     opened.show_result(context, done, "")
 }

@@ -46,7 +46,7 @@ pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<Invo
     Ok(InvoiceNotes {
         lacks_tax_number: !sums.is_empty() && InvoiceGap::of_seller(&desk.hotel).is_some(),
         addresses,
-        of_company: (open > 0 && is_ending && !desk.hotel.invoicing.disabled).then(|| price(open)),
+        of_company: (open > 0 && is_ending).then(|| price(open)),
     })
 }
 
@@ -120,11 +120,12 @@ async fn issue_to(
         let buyer =
             if is_erased { Buyer::default() } else { invoice::usual_buyer(context, opened, payer).await? };
         let total = totals.get(&payer).copied().unwrap_or(0);
-        // An erased guest can be given no address.
-        let lacks_address = buyer.address.street.is_empty() && !is_erased && !waives_address;
+        let lacks_address = buyer.address.street.is_empty();
         let of_buyer =
             InvoiceGap::without_buyer(&desk.hotel, total, reservation.currency).filter(|_| lacks_address);
-        if let Some(gap) = InvoiceGap::of_seller(&desk.hotel).or(of_buyer) {
+        // An erased guest can be given no address.
+        let as_bill = of_buyer.is_some() && (is_erased || waives_address);
+        if let Some(gap) = reservation.gap_of_hotel(&desk.hotel).or(of_buyer).filter(|_| !as_bill) {
             refused.get_or_insert((payer, words::invoice_gap(context.locale, gap)));
             continue;
         }
@@ -139,6 +140,7 @@ async fn issue_to(
             is_test: context.site.dependencies.bank.test,
             letterhead: letterhead.clone(),
             expect: None,
+            as_bill,
         };
         match context.attempt(&desk.call, request).await? {
             Ok(status) => {

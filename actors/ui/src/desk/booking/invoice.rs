@@ -241,6 +241,7 @@ async fn issue(
         is_test: context.site.dependencies.bank.test,
         letterhead: guest_texts::brand(context.client(), &desk.call, desk.hotel.id).await.to_string(),
         expect: None,
+        as_bill: false,
     };
     match context.client().call(&form.keyed(context, &desk.call), request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoicePaid { min, max }))) => {

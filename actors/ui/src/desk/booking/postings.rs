@@ -177,7 +177,7 @@ fn offer_taxes(form: &mut FormState, context: &PageContext, hotel: &domain::Hote
     let locale = context.locale;
     let today = format::today_in(context.now, &hotel.time_zone);
     let current = hotel.taxes.iter().filter(|tax| tax.is_valid(today) && tax.rate.millionths() > 0);
-    let mut taxes: Vec<_> = current.filter_map(|tax| hotel.tax_of_charge(tax.rate)).collect();
+    let mut taxes: Vec<_> = current.filter_map(|tax| hotel.tax_of_charge(tax.rate, today)).collect();
     taxes.sort_by_key(|tax| (tax.is_for_nights(), tax.kind, std::cmp::Reverse(tax.rate)));
     taxes.dedup();
     let label = crate::parts::hotel::taxes::label;

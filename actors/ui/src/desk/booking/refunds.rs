@@ -124,10 +124,15 @@ pub(in crate::desk) async fn give_refund(
     let locale = context.locale;
     let mut form = Form::<NewRefund>::new(&context);
     if let Some(NewRefund { payment, amount, terms, lines }) = form.submitted(&context, &fields)? {
-        let RefundTerms { reason, beyond_credit, payment_method } = terms;
+        let RefundTerms { reason, beyond_credit, payment_method, allow_overdraft } = terms;
         let (method, amount) = payout_of(&opened, payment, payment_method.as_deref(), amount)?;
         let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };
-        let choice = RefundChoice { beyond_credit, lines: numbers(&lines), expect: None };
+        let choice = RefundChoice {
+            beyond_credit,
+            lines: numbers(&lines),
+            expect: None,
+            allows_overdraft: allow_overdraft,
+        };
         let call = form.keyed(&context, &opened.desk.call);
         let started = match use_cases::payments::refund(context.client(), &call, request, choice).await {
             Ok(refund) => Some(refund),

@@ -21,6 +21,7 @@ struct InvoicePage {
     form: FormView,
     rows: Vec<UninvoicedRow>,
     has_tax_number: bool,
+    is_bill: bool,
     /// Whether the company may have more bookings without an invoice than were read.
     is_full: bool,
     total: String,
@@ -100,7 +101,8 @@ pub(in crate::desk) async fn invoice(
         href: href(&desk, company),
         form: form.view(),
         rows: listed.iter().map(row).collect(),
-        has_tax_number: desk.hotel.vat_id.is_some(),
+        has_tax_number: desk.hotel.vat_id.is_some() || desk.hotel.invoicing.disabled,
+        is_bill: desk.hotel.invoicing.disabled,
         is_full: account.uninvoiced.len() == INVOICED_BOOKINGS_MAX,
         total: format::amount(locale, sum, account.currency),
     };

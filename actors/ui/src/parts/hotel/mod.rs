@@ -14,7 +14,7 @@ use input::Record;
 use serde::Serialize;
 use use_cases::hotels::{self, Edit, Rejected};
 
-use crate::kit::{Fields, Form, FormView, PageContext, PageError};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
 /// A form of `parts/hotel.html`.
 #[derive(Serialize)]
@@ -63,6 +63,16 @@ impl Editor<'_> {
             // Also with invalid fields, so that all errors are shown together.
             let mut edit = Edit::from(self.input);
             apply(form.value.clone(), &mut form, &mut edit);
+            let (hotel, locale) = (&edit.input.hotel, self.context.locale);
+            let goes_live = hotel.active && self.stored.is_some_and(|stored| !stored.hotel.active);
+            if form.is_valid()
+                && (goes_live || subject == "taxes")
+                && let Some(night) =
+                    hotel.untaxed_from(format::today_in(self.context.hotel_now, &hotel.time_zone))
+            {
+                let why = text!(locale, "desk-untaxed", date = format::day(locale, night));
+                form.fail(text!(locale, "desk-nothing-saved"), why);
+            }
             let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
             if form.is_valid() {
                 let saved =

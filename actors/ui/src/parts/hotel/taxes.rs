@@ -67,7 +67,7 @@ pub(crate) fn label(locale: Locale, tax: &TaxRule) -> String {
 pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
     let locale = editor.context.locale;
     let mut hotel = editor.input.hotel.clone();
-    let is_suggested = hotel.taxes.is_empty();
+    let is_suggested = hotel.taxes.is_empty() && !hotel.without_vat;
     let is_german = hotel.country == "DE";
     if is_suggested {
         let language = hotel.language.as_deref().unwrap_or(locale.language.code());
@@ -81,7 +81,7 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
         Some(_) => editor.context.client().call(editor.call, GetTaxProgress { hotel: hotel.id }).await.ok(),
         None => None,
     };
-    let names = ["taxes", "tourist_taxes", "absorbs_tax_changes", "vat_on_fees"];
+    let names = ["taxes", "without_vat", "tourist_taxes", "absorbs_tax_changes", "vat_on_fees"];
     let mut form = Form::showing_only(editor.context, hotel, &names);
     form.hide(&["/taxes/id", "/tourist_taxes/id"]);
     if includes_vat {

@@ -1,5 +1,6 @@
 //! Applying log entries.
 
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::Ordering;
 
 use protocol::codec::DecodeError;
@@ -247,7 +248,15 @@ impl<S: Service> Engine<S> {
         let is_stale = caller.is_stale;
         let context = self.context(batch, caller, now, stamp.entropy);
         let mut turn = Turn::new(&**self.state(), &batch.overlay, context);
-        let result = run(&mut turn, self.service());
+        let result = catch_unwind(AssertUnwindSafe(|| run(&mut turn, self.service())));
+        let result = match result {
+            Ok(result) => result,
+            Err(panic) if is_overflow(&*panic) => {
+                batch.turns.end();
+                return Err(Dropped::TooLarge(StoreLimit::Number));
+            }
+            Err(panic) => resume_unwind(panic),
+        };
         let Turn { rows: TurnRows { writes, .. }, output, notes: noted, .. } = turn;
         batch.turns.end();
         if result.is_ok() {
@@ -329,6 +338,13 @@ impl EngineCore {
         }
         Ok(())
     }
+}
+
+/// Every build checks the arithmetic of services, so all replicas agree on an overflow. Rust gives its panic no type of its own.
+fn is_overflow(panic: &dyn std::any::Any) -> bool {
+    panic
+        .downcast_ref::<&str>()
+        .is_some_and(|why| why.starts_with("attempt to ") && why.ends_with(" with overflow"))
 }
 
 pub(super) fn decode_timer<S: Service>(bytes: &[u8]) -> S::Timer {

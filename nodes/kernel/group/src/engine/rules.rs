@@ -32,7 +32,7 @@ use crate::view::View;
 pub const RELEASE: &str = env!("CARGO_PKG_VERSION");
 
 /// The number of the engine's own rules. As [`Service::RULES`], for its entries and rows; raising it pauses every service.
-const ENGINE_RULES: u32 = 1;
+const ENGINE_RULES: u32 = 2;
 
 /// The number of a set of rules, written `ENGINE.SERVICE`. The default is that of a new group, which has no rules yet.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -138,12 +138,21 @@ impl Clock {
     /// A server that last ran on Monday at 10:00 starts with a wall clock that shows Thursday. If the witness says Thursday, the wall
     /// clock is followed. If it says Monday at 12:00, a start at that time would have been trusted, so the time continues from there.
     /// If it says Wednesday, one witness stands against two clocks, and the doubt remains.
+    ///
+    /// A wall clock that shows Tuesday at 6:00 is trusted at the start, unless the witness says Monday at 12:00.
     pub fn witness(&mut self, time: Timestamp, reading: Reading) {
         self.observe(reading);
+        let theirs = time.millis() - reading.elapsed;
         if !self.status().uncertain {
+            let is_refuted =
+                self.basis == Basis::WallClock && !self.proven && self.wall - theirs > SMALL_JUMP;
+            if let Some(last) = self.last_run.filter(|last| is_refuted && is_plausible(time.millis() - last))
+            {
+                self.offset = theirs.max(last - reading.elapsed);
+                (self.basis, self.jumped) = (Basis::Witness, Some((reading.elapsed, self.wall)));
+            }
             return;
         }
-        let theirs = time.millis() - reading.elapsed;
         if (theirs - self.wall).abs() <= SMALL_JUMP.min((theirs - self.offset).abs()) {
             self.follow(self.wall);
             self.proven = true;

@@ -325,7 +325,8 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 // As during an election, the client tries again until its deadline.
                 return Err(Unavailable { why: Why::NoLeader, retry_after_secs: 5 }.into());
             }
-            if !of_service && self.pause.is_closed(self.endpoint.service) {
+            let service = self.endpoint.service;
+            if !of_service && (self.pause.is_closed(service) || self.pause.excludes(service, &caller)) {
                 return Err(Unavailable { why: Why::Replaced, retry_after_secs: 5 }.into());
             }
             let open = self.open_replica()?;

@@ -20,6 +20,11 @@ impl Node {
         self.delivery_pause.close_services(services);
     }
 
+    /// As [`Self::close_services`], but only for the callers that a test does not admit.
+    pub fn restrict_services(&self, restriction: Option<crate::delivery_pause::Restriction>) {
+        self.delivery_pause.restrict_services(restriction);
+    }
+
     /// Has this node's replicas of these services fire no timers, and take commands from other services only. All others resume.
     pub fn suspend_services(&self, services: &'static [&'static str]) {
         self.delivery_pause.suspend_services(services);

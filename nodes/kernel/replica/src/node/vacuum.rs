@@ -41,6 +41,8 @@ pub struct NodeVacuums {
     pub replicas: Vec<ReplicaVacuum>,
     /// Why the last attempt failed. It is repeated.
     pub failure: Option<String>,
+    /// The folders with damaged files, which no vacuum reaches. The server fills it in.
+    pub set_aside: Vec<String>,
 }
 
 /// The vacuums of a replica.
@@ -81,7 +83,7 @@ impl Node {
             ReplicaVacuum { group: status.group, latest: vacuum.map(|vacuum| vacuum.latest), is_done }
         });
         let failure = self.vacuums.failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        NodeVacuums { replicas: replicas.collect(), failure }
+        NodeVacuums { replicas: replicas.collect(), failure, set_aside: Vec::new() }
     }
 
     /// The last vacuum of a group that is complete on this node. A damaged file only causes another one.

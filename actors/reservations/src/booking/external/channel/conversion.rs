@@ -265,9 +265,17 @@ impl Revision<'_> {
         Some(round((i128::from(money.amount) * times).clamp(0, i128::from(AMOUNT_MAX) * per), per, to))
     }
 
+    /// The nights that a room has had in earlier reservations of the same booking.
+    pub(super) fn nights_before(&self, stay: &PortalStay) -> u16 {
+        let whole = self.request.booking.stays.iter().filter(|whole| {
+            whole.key == stay.key && (whole.check_in..whole.check_out).contains(&stay.dates.check_in())
+        });
+        whole.map(|whole| (stay.dates.check_in().0 - whole.check_in.0) as u16).min().unwrap_or(0)
+    }
+
     /// Quotes a room, and sets its `prices`.
     pub(super) fn price(&self, stay: &mut PortalStay) -> Result<Quote, InvalidField> {
-        let hotel = self.recorder.hotel;
+        let hotel = &*self.recorder.hotel.after_nights(self.nights_before(stay));
         let mut room = external(stay, None);
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
         let people = Occupancy {

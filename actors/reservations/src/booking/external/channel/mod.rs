@@ -216,7 +216,11 @@ impl Revision<'_> {
                 .map(|one| conversion::external(&one.stay, one.guest_name.clone()))
                 .collect(),
             paid: 0,
-            details: ExternalDetails { requests: booking.requests.clone(), ..ExternalDetails::default() },
+            details: ExternalDetails {
+                requests: booking.requests.clone(),
+                nights_before: part.stays.iter().map(|one| self.nights_before(&one.stay)).min().unwrap_or(0),
+                ..ExternalDetails::default()
+            },
         };
         let mut reservation = self.recorder.create(turn, &external, &Priced { quote, charges: Vec::new() });
         let card_from = booking.card.chargeable_from;
