@@ -2025,6 +2025,19 @@ func (group *ClientsAPI) RotateSecret(ctx context.Context, clientID string, body
 	}, options)
 }
 
+// TakeOverHotel: Take over a client of a hotel.
+//
+// You become its `created_by`, so that it goes on working when its creator leaves.
+//
+// Scope: `staff:write`.
+func (group *ClientsAPI) TakeOverHotel(ctx context.Context, hotelID string, clientID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/clients/{client_id}/take-over", hotelID, clientID),
+		keyed:  true,
+	}, options)
+}
+
 // Update: Change a client.
 //
 // Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
@@ -4777,10 +4790,11 @@ type HotelsAPI struct{ client *Client }
 
 // CloseLostPeriod: Close the lost period.
 //
-// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that
-// are over then close for good. Without a lost period it changes nothing.
+// Confirms that the changes of the night audit's `lost_period` have been entered. The business days that are
+// over then close for good, and the cards that have waited are charged. With `data_lost`, it needs
+// `hotel:write`. Without a lost period it changes nothing.
 //
-// Scope: `hotel:write` or `hotel:manage`.
+// Scope: `hotel:write` or `billing:write` or `hotel:manage`.
 func (group *HotelsAPI) CloseLostPeriod(ctx context.Context, hotelID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
@@ -4899,6 +4913,21 @@ func (group *HotelsAPI) ListAll(ctx context.Context, params *ListHotelsParams, o
 		}
 		return &page[HotelSummary]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
+}
+
+// ReportMissingData: Report missing data.
+//
+// States that the night audit's `lost_period` was not only an outage, as when an earlier disk was put back.
+// Invoices and receipts begin a new series of numbers. Enter the missing data, and then close the period.
+// Without a lost period it changes nothing.
+//
+// Scope: `hotel:write` or `billing:write` or `hotel:manage`.
+func (group *HotelsAPI) ReportMissingData(ctx context.Context, hotelID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/lost-period/report", hotelID),
+		keyed:  true,
+	}, options)
 }
 
 // ReviewSurge: Review a surge of reservations.
@@ -8345,7 +8374,8 @@ func (group *StaffAPI) Invite(ctx context.Context, hotelID string, body *Invitat
 
 // RemoveMember: Remove a member of staff.
 //
-// The user is signed out. Nobody can remove themselves: 409 `own-role`.
+// The user is signed out, and the clients that they have made are revoked, unless somebody has taken them over.
+// If the hotel's `email` is theirs, it is removed. Nobody can remove themselves: 409 `own-role`.
 //
 // Scope: `staff:write`.
 func (group *StaffAPI) RemoveMember(ctx context.Context, hotelID string, userID string, options ...Option) error {
@@ -8592,6 +8622,19 @@ func (group *StaysAPI) NoShow(ctx context.Context, reservationID string, stayID 
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
+		keyed:  true,
+	}, options)
+}
+
+// Reinstate: Reinstate one cancelled room.
+//
+// Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *StaysAPI) Reinstate(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/reinstate", reservationID, stayID),
 		keyed:  true,
 	}, options)
 }

@@ -888,6 +888,8 @@ type CashEntry struct {
 
 // An entry that staff makes.
 type CashEntryCreate struct {
+	// Confirms a `tip_payout` of more than the tips that are owed.
+	AllowOverdraft *bool `json:"allow_overdraft,omitempty"`
 	// In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
 	Amount int64 `json:"amount"`
 	// The kind of an entry that staff makes: `cash_in` is the opening float or other cash from the safe, `cash_out`
@@ -2147,6 +2149,8 @@ type ClusterVacuum struct {
 	Pending []string `json:"pending"`
 	// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
 	Postponed []string `json:"postponed"`
+	// Folders with damaged files that may still have the data, each with its node. Delete them yourself
+	SetAside []string `json:"set_aside"`
 }
 
 // A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
@@ -4772,6 +4776,9 @@ type Hotel struct {
 	VatOnFees bool `json:"vat_on_fees"`
 	// Values of the location that do not fit the coordinates. Omitted if there are none.
 	Warnings []HotelWarning `json:"warnings,omitempty"`
+	// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+	// no automatic invoice.
+	WithoutVat *bool `json:"without_vat,omitempty"`
 }
 
 // Changes to the calendars of a hotel: at most 5,000 updates.
@@ -4916,6 +4923,9 @@ type HotelCreate struct {
 	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on. An
 	// import that lacks it keeps the stored value.
 	VatOnFees *bool `json:"vat_on_fees,omitempty"`
+	// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+	// no automatic invoice. An import that lacks it keeps the stored value.
+	WithoutVat *bool `json:"without_vat,omitempty"`
 }
 
 // The object after the event.
@@ -5622,6 +5632,9 @@ type HotelUpdate struct {
 	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
 	// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
 	VatOnFees *bool `json:"vat_on_fees,omitempty"`
+	// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+	// no automatic invoice.
+	WithoutVat *bool `json:"without_vat,omitempty"`
 }
 
 // A value that was accepted, but is probably wrong.
@@ -5814,6 +5827,8 @@ type Invoice struct {
 	Rounding Balance `json:"rounding"`
 	// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
 	Simplified bool `json:"simplified"`
+	// `false` for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+	TaxDocument bool `json:"tax_document"`
 	// Whether it is marked as a test. Tests have their own series of numbers.
 	Test bool `json:"test"`
 	// The sum of its charges on the folio.
@@ -5848,8 +5863,8 @@ type InvoiceAddressUpdate struct {
 
 // An invoice to issue.
 type InvoiceCreate struct {
-	// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
-	// erasure.
+	// The company or person that it is addressed to. Without one it is `simplified`, up to the limit of the hotel's
+	// country.
 	Buyer *Buyer `json:"buyer,omitempty"`
 	// The language of the document, such as `de` or `pt-PT`; by default the guest's.
 	Language string `json:"language,omitempty"`
@@ -5861,17 +5876,21 @@ type InvoiceCreate struct {
 	// The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With
 	// 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
+	// Issues a plain bill, which is no tax document and needs no buyer.
+	PlainBill *bool `json:"plain_bill,omitempty"`
 	// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
 	// is.
 	PrepaidAmount *int64 `json:"prepaid_amount,omitempty"`
 }
 
-// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+// A detail that an invoice needs: the hotel's `vat_id`, the address of its buyer, or the hotel's `taxes` or
+// `without_vat`.
 type InvoiceDetail string
 
 const (
 	InvoiceDetailHotelVatId   InvoiceDetail = "hotel_vat_id"
 	InvoiceDetailBuyerAddress InvoiceDetail = "buyer_address"
+	InvoiceDetailHotelTaxes   InvoiceDetail = "hotel_taxes"
 )
 
 // The object after the event.
@@ -6136,10 +6155,18 @@ type LostGroup struct {
 type LostPeriod struct {
 	// Whether the payments have been compared with the bank. The differences are findings.
 	BankCaughtUp bool `json:"bank_caught_up"`
+	// `false` if the server may only have been off. Then enter the work that was done on paper.
+	DataLost bool `json:"data_lost"`
 	// No business day closes before this time, unless the period is closed. Absent once it has passed.
 	DaysOpenUntil *time.Time `json:"days_open_until,omitempty"`
+	// Whether invoices and receipts wait, because later numbers may have been issued.
+	DocumentsPaused bool `json:"documents_paused"`
 	// When work went on.
 	EndedAt time.Time `json:"ended_at"`
+	// The reservations whose saved cards are charged when the period is closed.
+	HeldChargeReservationIds []string `json:"held_charge_reservation_ids"`
+	// The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
+	LastInvoiceNumber string `json:"last_invoice_number,omitempty"`
 	// Whether the portals and calendar feeds have been read again.
 	PortalsCaughtUp bool `json:"portals_caught_up"`
 	// Whether online sales and the export of availability wait for them.
@@ -6324,15 +6351,20 @@ type NightAudit struct {
 	EnquiryCount int64 `json:"enquiry_count"`
 	// The matters that portals' calendar feeds leave to staff.
 	FeedTasks []CalendarFeedTask `json:"feed_tasks"`
-	// Present after a restore or a recovery, until it is closed or for 30 days.
+	// Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
 	LostPeriod *LostPeriod `json:"lost_period,omitempty"`
 	// By night, from today on.
 	Overbookings []Overbooking `json:"overbookings"`
+	// The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+	PartlyNumberedRoomTypeIds []string `json:"partly_numbered_room_type_ids"`
 	// The reservations of a surge, the oldest first: visitors have made unusually many in one day, with neither a
 	// payment nor a card. Decide about them with `reviewSurge`.
 	SurgeReservationIds []string `json:"surge_reservation_ids"`
 	// By kind.
 	Tasks []NightAuditTask `json:"tasks"`
+	// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no
+	// automatic invoice.
+	UntaxedFrom string `json:"untaxed_from,omitempty"`
 }
 
 // A stay or a reservation that needs a decision.
@@ -6365,6 +6397,7 @@ const (
 	NightAuditTaskKindMissingInvoice    NightAuditTaskKind = "missing_invoice"
 	NightAuditTaskKindKeysWithheld      NightAuditTaskKind = "keys_withheld"
 	NightAuditTaskKindUnsentMail        NightAuditTaskKind = "unsent_mail"
+	NightAuditTaskKindKeysExposed       NightAuditTaskKind = "keys_exposed"
 )
 
 // A price of a rate plan.
@@ -6501,6 +6534,9 @@ type OAuthClient struct {
 	ClientID string `json:"client_id"`
 	// When the client was created.
 	CreatedAt time.Time `json:"created_at"`
+	// The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the
+	// hotel.
+	CreatedBy string `json:"created_by,omitempty"`
 	// Grant types that the client can use.
 	GrantTypes []GrantType `json:"grant_types"`
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
@@ -6936,7 +6972,8 @@ type Payment struct {
 	// erasure.
 	PaymentMethodName string `json:"payment_method_name,omitempty"`
 	// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
-	// or recovery a new series begins: `R-20270601093000-000001`.
+	// or recovery a new series begins: `R-20270601093000-000001`. Test receipts begin with `TEST-`. After an outage,
+	// the number can come later.
 	ReceiptNumber string `json:"receipt_number,omitempty"`
 	// The receipts of the refunds, in the order of their numbers.
 	RefundReceipts []RefundReceipt `json:"refund_receipts"`
@@ -7064,7 +7101,8 @@ type PaymentRequest struct {
 }
 
 // Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
-// Secure, or the guest has not agreed to a charge of this amount.
+// Secure, or the guest has not agreed to a charge of this amount. With `outage` the guest has not been asked:
+// staff has to check whether it was paid while the server was down.
 type PaymentRequestReason string
 
 const (
@@ -7073,6 +7111,7 @@ const (
 	PaymentRequestReasonChargeFailed           PaymentRequestReason = "charge_failed"
 	PaymentRequestReasonAuthenticationRequired PaymentRequestReason = "authentication_required"
 	PaymentRequestReasonNotAgreed              PaymentRequestReason = "not_agreed"
+	PaymentRequestReasonOutage                 PaymentRequestReason = "outage"
 )
 
 // The payment terms of a rate plan.
@@ -7384,6 +7423,7 @@ const (
 	ProblemCodeLastOperator            ProblemCode = "last-operator"
 	ProblemCodeLineReferenceTaken      ProblemCode = "line-reference-taken"
 	ProblemCodeLinkReplaced            ProblemCode = "link-replaced"
+	ProblemCodeLostPeriodOpen          ProblemCode = "lost-period-open"
 	ProblemCodeMethodNotAllowed        ProblemCode = "method-not-allowed"
 	ProblemCodeNoClientSecret          ProblemCode = "no-client-secret"
 	ProblemCodeNoPlace                 ProblemCode = "no-place"
@@ -7781,6 +7821,8 @@ type Refund struct {
 
 // A refund to create.
 type RefundCreate struct {
+	// Confirms a payout of more cash than the cash book has.
+	AllowOverdraft *bool `json:"allow_overdraft,omitempty"`
 	// In minor units of the payment's currency; by default all that is left.
 	Amount *int64 `json:"amount,omitempty"`
 	// The meaning of the part that exceeds the payer's credit. It is required if there is such a part, unless there
@@ -8388,6 +8430,9 @@ type ReservationCancel struct {
 	// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
 	// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
 	Fee *Money `json:"fee,omitempty"`
+	// For the hotel: the refund to a card waits for the end of the business day, so that a mistake can be reinstated
+	// without it.
+	RefundAtDayEnd *bool `json:"refund_at_day_end,omitempty"`
 }
 
 // How to change a stay.
@@ -9534,6 +9579,8 @@ type StayCancel struct {
 	// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
 	// partners pay the fee that the room's policy sets.
 	Fee *Money `json:"fee,omitempty"`
+	// As for `cancelReservation`.
+	RefundAtDayEnd *bool `json:"refund_at_day_end,omitempty"`
 }
 
 // A change of the stay, and its cost.

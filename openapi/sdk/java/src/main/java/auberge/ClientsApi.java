@@ -184,6 +184,24 @@ public final class ClientsApi {
     }
 
     /**
+     * Take over a client of a hotel.
+     *
+     * You become its {@code created_by}, so that it goes on working when its creator leaves.
+     *
+     * Scope: {@code staff:write}.
+     */
+    public void takeOverHotel(String hotelId, String clientId) {
+        takeOverHotel(hotelId, clientId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void takeOverHotel(String hotelId, String clientId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("POST", "/v1/hotels/{hotel_id}/clients/{client_id}/take-over", List.of(hotelId, clientId), null, null, true),
+                options);
+    }
+
+    /**
      * Change a client.
      *
      * Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its

@@ -49,10 +49,11 @@ public final class HotelsApi {
     /**
      * Close the lost period.
      *
-     * Confirms that the changes of the night audit's {@code lost_period} have been entered again. The business days that
-     * are over then close for good. Without a lost period it changes nothing.
+     * Confirms that the changes of the night audit's {@code lost_period} have been entered. The business days that are
+     * over then close for good, and the cards that have waited are charged. With {@code data_lost}, it needs
+     * {@code hotel:write}. Without a lost period it changes nothing.
      *
-     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code billing:write} or {@code hotel:manage}.
      */
     public void closeLostPeriod(String hotelId) {
         closeLostPeriod(hotelId, RequestOptions.NONE);
@@ -130,6 +131,24 @@ public final class HotelsApi {
     /** The same with options for this request. */
     public ImportResults importAll(List<HotelCreate> body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/hotels/import", List.of(), null, body, true), options, ImportResults.class);
+    }
+
+    /**
+     * Report missing data.
+     *
+     * States that the night audit's {@code lost_period} was not only an outage, as when an earlier disk was put back.
+     * Invoices and receipts begin a new series of numbers. Enter the missing data, and then close the period.
+     * Without a lost period it changes nothing.
+     *
+     * Scope: {@code hotel:write} or {@code billing:write} or {@code hotel:manage}.
+     */
+    public void reportMissingData(String hotelId) {
+        reportMissingData(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void reportMissingData(String hotelId, RequestOptions options) {
+        transport.sendForBytes(new Call("POST", "/v1/hotels/{hotel_id}/lost-period/report", List.of(hotelId), null, null, true), options);
     }
 
     /**

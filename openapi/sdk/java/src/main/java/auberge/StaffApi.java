@@ -65,7 +65,8 @@ public final class StaffApi {
     /**
      * Remove a member of staff.
      *
-     * The user is signed out. Nobody can remove themselves: 409 {@code own-role}.
+     * The user is signed out, and the clients that they have made are revoked, unless somebody has taken them over.
+     * If the hotel's {@code email} is theirs, it is removed. Nobody can remove themselves: 409 {@code own-role}.
      *
      * Scope: {@code staff:write}.
      */

@@ -200,6 +200,24 @@ public final class StaysApi {
     }
 
     /**
+     * Reinstate one cancelled room.
+     *
+     * Like {@code reinstateReservation}, for a room that {@code cancelStay} has cancelled. Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation reinstate(String reservationId, String stayId) {
+        return reinstate(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation reinstate(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/reinstate",
+                                      List.of(reservationId, stayId), null, null, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Release the room of a stay.
      *
      * Before check-in. The stay gets its room automatically again, and an upgrade ends.

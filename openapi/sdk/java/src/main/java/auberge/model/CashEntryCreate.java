@@ -7,11 +7,26 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * An entry that staff makes.
  */
 public final class CashEntryCreate {
+    @JsonProperty("allow_overdraft") private Boolean allowOverdraft;
+
     @JsonProperty("amount") private long amount;
 
     @JsonProperty("kind") private ManualCashKind kind;
 
     @JsonProperty("reason") private String reason;
+
+    /**
+     * Confirms a {@code tip_payout} of more than the tips that are owed.
+     */
+    public Boolean allowOverdraft() {
+        return allowOverdraft;
+    }
+
+    /** Sets {@link #allowOverdraft()}. */
+    public CashEntryCreate allowOverdraft(boolean allowOverdraft) {
+        this.allowOverdraft = allowOverdraft;
+        return this;
+    }
 
     /**
      * In minor units of the hotel's currency. For a {@code count}, all cash in the drawer; for others, more than 0.

@@ -12,6 +12,8 @@ public final class ClusterVacuum {
 
     @JsonProperty("postponed") private List<String> postponed;
 
+    @JsonProperty("set_aside") private List<String> setAside;
+
     /**
      * Nodes that are at work. Repeat the request until there are none
      */
@@ -35,6 +37,19 @@ public final class ClusterVacuum {
     /** Sets {@link #postponed()}. */
     public ClusterVacuum postponed(List<String> postponed) {
         this.postponed = postponed;
+        return this;
+    }
+
+    /**
+     * Folders with damaged files that may still have the data, each with its node. Delete them yourself
+     */
+    public List<String> setAside() {
+        return setAside;
+    }
+
+    /** Sets {@link #setAside()}. */
+    public ClusterVacuum setAside(List<String> setAside) {
+        this.setAside = setAside;
         return this;
     }
 }

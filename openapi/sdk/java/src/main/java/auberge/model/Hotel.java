@@ -115,6 +115,8 @@ public final class Hotel {
 
     @JsonProperty("warnings") private List<HotelWarning> warnings;
 
+    @JsonProperty("without_vat") private Boolean withoutVat;
+
     /**
      * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
      * instead.
@@ -815,6 +817,20 @@ public final class Hotel {
     /** Sets {@link #warnings()}. */
     public Hotel warnings(List<HotelWarning> warnings) {
         this.warnings = warnings;
+        return this;
+    }
+
+    /**
+     * Whether nights for which {@code taxes} has no VAT are meant to have none. Otherwise such nights are a task, and get
+     * no automatic invoice.
+     */
+    public Boolean withoutVat() {
+        return withoutVat;
+    }
+
+    /** Sets {@link #withoutVat()}. */
+    public Hotel withoutVat(boolean withoutVat) {
+        this.withoutVat = withoutVat;
         return this;
     }
 }

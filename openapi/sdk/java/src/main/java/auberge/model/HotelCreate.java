@@ -106,6 +106,8 @@ public final class HotelCreate {
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
 
+    @JsonProperty("without_vat") private Boolean withoutVat;
+
     /**
      * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
      * instead. An import that lacks it keeps the stored value.
@@ -768,6 +770,20 @@ public final class HotelCreate {
     /** Sets {@link #vatOnFees()}. */
     public HotelCreate vatOnFees(boolean vatOnFees) {
         this.vatOnFees = vatOnFees;
+        return this;
+    }
+
+    /**
+     * Whether nights for which {@code taxes} has no VAT are meant to have none. Otherwise such nights are a task, and get
+     * no automatic invoice. An import that lacks it keeps the stored value.
+     */
+    public Boolean withoutVat() {
+        return withoutVat;
+    }
+
+    /** Sets {@link #withoutVat()}. */
+    public HotelCreate withoutVat(boolean withoutVat) {
+        this.withoutVat = withoutVat;
         return this;
     }
 }

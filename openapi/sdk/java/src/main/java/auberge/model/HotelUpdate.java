@@ -99,6 +99,8 @@ public final class HotelUpdate {
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
 
+    @JsonProperty("without_vat") private Boolean withoutVat;
+
     /**
      * Whether existing reservations keep their totals when an added tax changes. Their prices then fall or rise
      * instead.
@@ -470,6 +472,15 @@ public final class HotelUpdate {
      */
     public HotelUpdate vatOnFees(boolean vatOnFees) {
         this.vatOnFees = vatOnFees;
+        return this;
+    }
+
+    /**
+     * Whether nights for which {@code taxes} has no VAT are meant to have none. Otherwise such nights are a task, and get
+     * no automatic invoice.
+     */
+    public HotelUpdate withoutVat(boolean withoutVat) {
+        this.withoutVat = withoutVat;
         return this;
     }
 }

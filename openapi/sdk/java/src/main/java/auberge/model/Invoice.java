@@ -56,6 +56,8 @@ public final class Invoice {
 
     @JsonProperty("simplified") private boolean simplified;
 
+    @JsonProperty("tax_document") private boolean taxDocument;
+
     @JsonProperty("test") private boolean test;
 
     @JsonProperty("total") private Money total;
@@ -365,6 +367,19 @@ public final class Invoice {
     /** Sets {@link #simplified()}. */
     public Invoice simplified(boolean simplified) {
         this.simplified = simplified;
+        return this;
+    }
+
+    /**
+     * {@code false} for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+     */
+    public boolean taxDocument() {
+        return taxDocument;
+    }
+
+    /** Sets {@link #taxDocument()}. */
+    public Invoice taxDocument(boolean taxDocument) {
+        this.taxDocument = taxDocument;
         return this;
     }
 

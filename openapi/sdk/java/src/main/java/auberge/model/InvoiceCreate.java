@@ -18,11 +18,13 @@ public final class InvoiceCreate {
 
     @JsonProperty("payment_days") private Integer paymentDays;
 
+    @JsonProperty("plain_bill") private Boolean plainBill;
+
     @JsonProperty("prepaid_amount") private Long prepaidAmount;
 
     /**
-     * The company or person that it is addressed to. Without one it is {@code simplified}, which is also possible after an
-     * erasure.
+     * The company or person that it is addressed to. Without one it is {@code simplified}, up to the limit of the hotel's
+     * country.
      */
     public Buyer buyer() {
         return buyer;
@@ -85,6 +87,19 @@ public final class InvoiceCreate {
     /** Sets {@link #paymentDays()}. */
     public InvoiceCreate paymentDays(int paymentDays) {
         this.paymentDays = paymentDays;
+        return this;
+    }
+
+    /**
+     * Issues a plain bill, which is no tax document and needs no buyer.
+     */
+    public Boolean plainBill() {
+        return plainBill;
+    }
+
+    /** Sets {@link #plainBill()}. */
+    public InvoiceCreate plainBill(boolean plainBill) {
+        this.plainBill = plainBill;
         return this;
     }
 

@@ -13,9 +13,17 @@ import java.util.List;
 public final class LostPeriod {
     @JsonProperty("bank_caught_up") private boolean bankCaughtUp;
 
+    @JsonProperty("data_lost") private boolean dataLost;
+
     @JsonProperty("days_open_until") private Instant daysOpenUntil;
 
+    @JsonProperty("documents_paused") private boolean documentsPaused;
+
     @JsonProperty("ended_at") private Instant endedAt;
+
+    @JsonProperty("held_charge_reservation_ids") private List<String> heldChargeReservationIds;
+
+    @JsonProperty("last_invoice_number") private String lastInvoiceNumber;
 
     @JsonProperty("portals_caught_up") private boolean portalsCaughtUp;
 
@@ -39,6 +47,19 @@ public final class LostPeriod {
     }
 
     /**
+     * {@code false} if the server may only have been off. Then enter the work that was done on paper.
+     */
+    public boolean dataLost() {
+        return dataLost;
+    }
+
+    /** Sets {@link #dataLost()}. */
+    public LostPeriod dataLost(boolean dataLost) {
+        this.dataLost = dataLost;
+        return this;
+    }
+
+    /**
      * No business day closes before this time, unless the period is closed. Absent once it has passed.
      */
     public Instant daysOpenUntil() {
@@ -52,6 +73,19 @@ public final class LostPeriod {
     }
 
     /**
+     * Whether invoices and receipts wait, because later numbers may have been issued.
+     */
+    public boolean documentsPaused() {
+        return documentsPaused;
+    }
+
+    /** Sets {@link #documentsPaused()}. */
+    public LostPeriod documentsPaused(boolean documentsPaused) {
+        this.documentsPaused = documentsPaused;
+        return this;
+    }
+
+    /**
      * When work went on.
      */
     public Instant endedAt() {
@@ -61,6 +95,32 @@ public final class LostPeriod {
     /** Sets {@link #endedAt()}. */
     public LostPeriod endedAt(Instant endedAt) {
         this.endedAt = endedAt;
+        return this;
+    }
+
+    /**
+     * The reservations whose saved cards are charged when the period is closed.
+     */
+    public List<String> heldChargeReservationIds() {
+        return heldChargeReservationIds;
+    }
+
+    /** Sets {@link #heldChargeReservationIds()}. */
+    public LostPeriod heldChargeReservationIds(List<String> heldChargeReservationIds) {
+        this.heldChargeReservationIds = heldChargeReservationIds;
+        return this;
+    }
+
+    /**
+     * The number of the last invoice or credit note. If you have a later one, use {@code reportMissingData}.
+     */
+    public String lastInvoiceNumber() {
+        return lastInvoiceNumber;
+    }
+
+    /** Sets {@link #lastInvoiceNumber()}. */
+    public LostPeriod lastInvoiceNumber(String lastInvoiceNumber) {
+        this.lastInvoiceNumber = lastInvoiceNumber;
         return this;
     }
 

@@ -21,9 +21,13 @@ public final class NightAudit {
 
     @JsonProperty("overbookings") private List<Overbooking> overbookings;
 
+    @JsonProperty("partly_numbered_room_type_ids") private List<String> partlyNumberedRoomTypeIds;
+
     @JsonProperty("surge_reservation_ids") private List<String> surgeReservationIds;
 
     @JsonProperty("tasks") private List<NightAuditTask> tasks;
+
+    @JsonProperty("untaxed_from") private LocalDate untaxedFrom;
 
     /**
      * The number of messages from portals with the status {@code needs_staff}.
@@ -78,7 +82,7 @@ public final class NightAudit {
     }
 
     /**
-     * Present after a restore or a recovery, until it is closed or for 30 days.
+     * Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
      */
     public LostPeriod lostPeriod() {
         return lostPeriod;
@@ -100,6 +104,19 @@ public final class NightAudit {
     /** Sets {@link #overbookings()}. */
     public NightAudit overbookings(List<Overbooking> overbookings) {
         this.overbookings = overbookings;
+        return this;
+    }
+
+    /**
+     * The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+     */
+    public List<String> partlyNumberedRoomTypeIds() {
+        return partlyNumberedRoomTypeIds;
+    }
+
+    /** Sets {@link #partlyNumberedRoomTypeIds()}. */
+    public NightAudit partlyNumberedRoomTypeIds(List<String> partlyNumberedRoomTypeIds) {
+        this.partlyNumberedRoomTypeIds = partlyNumberedRoomTypeIds;
         return this;
     }
 
@@ -127,6 +144,20 @@ public final class NightAudit {
     /** Sets {@link #tasks()}. */
     public NightAudit tasks(List<NightAuditTask> tasks) {
         this.tasks = tasks;
+        return this;
+    }
+
+    /**
+     * The first night for which the hotel has neither a VAT in {@code taxes} nor {@code without_vat}. Such nights get no
+     * automatic invoice.
+     */
+    public LocalDate untaxedFrom() {
+        return untaxedFrom;
+    }
+
+    /** Sets {@link #untaxedFrom()}. */
+    public NightAudit untaxedFrom(LocalDate untaxedFrom) {
+        this.untaxedFrom = untaxedFrom;
         return this;
     }
 }

@@ -24,6 +24,7 @@ public enum NightAuditTaskKind {
     MISSING_INVOICE("missing_invoice"),
     KEYS_WITHHELD("keys_withheld"),
     UNSENT_MAIL("unsent_mail"),
+    KEYS_EXPOSED("keys_exposed"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

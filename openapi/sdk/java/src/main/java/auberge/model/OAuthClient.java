@@ -13,6 +13,8 @@ public final class OAuthClient {
 
     @JsonProperty("created_at") private Instant createdAt;
 
+    @JsonProperty("created_by") private String createdBy;
+
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
 
     @JsonProperty("hotel_ids") private List<String> hotelIds;
@@ -52,6 +54,20 @@ public final class OAuthClient {
     /** Sets {@link #createdAt()}. */
     public OAuthClient createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the
+     * hotel.
+     */
+    public String createdBy() {
+        return createdBy;
+    }
+
+    /** Sets {@link #createdBy()}. */
+    public OAuthClient createdBy(String createdBy) {
+        this.createdBy = createdBy;
         return this;
     }
 

@@ -250,7 +250,8 @@ public final class Payment {
 
     /**
      * {@code R-000123}, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
-     * or recovery a new series begins: {@code R-20270601093000-000001}.
+     * or recovery a new series begins: {@code R-20270601093000-000001}. Test receipts begin with {@code TEST-}. After an outage,
+     * the number can come later.
      */
     public String receiptNumber() {
         return receiptNumber;

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
  * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
- * Secure, or the guest has not agreed to a charge of this amount.
+ * Secure, or the guest has not agreed to a charge of this amount. With {@code outage} the guest has not been asked:
+ * staff has to check whether it was paid while the server was down.
  */
 public enum PaymentRequestReason {
     STAFF("staff"),
@@ -14,6 +15,7 @@ public enum PaymentRequestReason {
     CHARGE_FAILED("charge_failed"),
     AUTHENTICATION_REQUIRED("authentication_required"),
     NOT_AGREED("not_agreed"),
+    OUTAGE("outage"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

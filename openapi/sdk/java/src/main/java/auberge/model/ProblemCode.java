@@ -47,6 +47,7 @@ public enum ProblemCode {
     LAST_OPERATOR("last-operator"),
     LINE_REFERENCE_TAKEN("line-reference-taken"),
     LINK_REPLACED("link-replaced"),
+    LOST_PERIOD_OPEN("lost-period-open"),
     METHOD_NOT_ALLOWED("method-not-allowed"),
     NO_CLIENT_SECRET("no-client-secret"),
     NO_PLACE("no-place"),

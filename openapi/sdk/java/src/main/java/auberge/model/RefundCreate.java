@@ -8,6 +8,8 @@ import java.util.List;
  * A refund to create.
  */
 public final class RefundCreate {
+    @JsonProperty("allow_overdraft") private Boolean allowOverdraft;
+
     @JsonProperty("amount") private Long amount;
 
     @JsonProperty("beyond_credit") private BeyondCredit beyondCredit;
@@ -17,6 +19,19 @@ public final class RefundCreate {
     @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reason") private String reason;
+
+    /**
+     * Confirms a payout of more cash than the cash book has.
+     */
+    public Boolean allowOverdraft() {
+        return allowOverdraft;
+    }
+
+    /** Sets {@link #allowOverdraft()}. */
+    public RefundCreate allowOverdraft(boolean allowOverdraft) {
+        this.allowOverdraft = allowOverdraft;
+        return this;
+    }
 
     /**
      * In minor units of the payment's currency; by default all that is left.

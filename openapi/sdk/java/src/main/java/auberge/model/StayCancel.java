@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class StayCancel {
     @JsonProperty("fee") private Money fee;
 
+    @JsonProperty("refund_at_day_end") private Boolean refundAtDayEnd;
+
     /**
      * The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
      * partners pay the fee that the room's policy sets.
@@ -20,6 +22,19 @@ public final class StayCancel {
     /** Sets {@link #fee()}. */
     public StayCancel fee(Money fee) {
         this.fee = fee;
+        return this;
+    }
+
+    /**
+     * As for {@code cancelReservation}.
+     */
+    public Boolean refundAtDayEnd() {
+        return refundAtDayEnd;
+    }
+
+    /** Sets {@link #refundAtDayEnd()}. */
+    public StayCancel refundAtDayEnd(boolean refundAtDayEnd) {
+        this.refundAtDayEnd = refundAtDayEnd;
         return this;
     }
 }
