@@ -174,7 +174,7 @@ impl Witnesses {
             self.report_silence(waits);
             if !waits {
                 if self.node.leads(IN_CHARGE) {
-                    self.pulse.send_if_due(self.inquiry.is_latest).await;
+                    Box::pin(self.pulse.send_if_due(self.inquiry.is_latest)).await;
                 }
                 self.instance.set_waiting(false);
             }
@@ -226,9 +226,14 @@ impl Witnesses {
         let open = self.inquiry.is_open;
         let left = self.backups.witness_wait.0.saturating_sub(self.inquiry.begun.elapsed());
         let limit = if self.instance.is_waiting() { left.min(ASK_MAX) } else { ASK_MAX };
+        // Boxed, because a build without optimisation would overflow its stack with them.
         let (target, bank) = tokio::join!(
-            async { if open.target { Some(timely(limit, self.ask_target(marks)).await) } else { None } },
-            async { if open.bank { Some(timely(limit, self.ask_bank(marks)).await) } else { None } },
+            async {
+                if open.target { Some(timely(limit, Box::pin(self.ask_target(marks))).await) } else { None }
+            },
+            async {
+                if open.bank { Some(timely(limit, Box::pin(self.ask_bank(marks))).await) } else { None }
+            },
         );
         let inquiry = &mut self.inquiry;
         // A target to which nothing was ever shipped has nothing to compare.
@@ -269,7 +274,7 @@ impl Witnesses {
     }
 
     async fn ask_bank(&self, marks: &Marks) -> anyhow::Result<()> {
-        if !self.has_unknown_mark().await? && self.has_unknown_record().await? {
+        if !self.has_unknown_mark().await? && Box::pin(self.has_unknown_record()).await? {
             marks::record_gone_back(
                 &self.sealed,
                 marks.epoch,

@@ -80,7 +80,7 @@ async fn a_restart_upgrades_and_one_command_goes_back() {
     server.start().await;
     assert_says(
         &server.log(),
-        &["index `reservations by owner`", "rules 1.1 to 1.2", "before.backup", "--undo"],
+        &["index `reservations by owner`", "rules 2.2 to 2.3", "before.backup", "--undo"],
     );
     let after = book(&server, "bob@guest.example").await;
     server.assert_invariants().await;
@@ -96,7 +96,7 @@ async fn a_restart_upgrades_and_one_command_goes_back() {
 
     server.set_variables(&[]);
     let newer = rows(&server);
-    assert_says(&server.try_start().await.unwrap_err(), &["rules 1.2", "or a later release", "--undo"]);
+    assert_says(&server.try_start().await.unwrap_err(), &["rules 2.3", "or a later release", "--undo"]);
     assert_eq!(rows(&server), newer);
 
     server.set_variables(&[NEXT_RELEASE]);

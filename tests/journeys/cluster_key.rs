@@ -87,6 +87,7 @@ async fn links_and_backups_outlast_a_rotation_and_a_retired_key_grants_nothing()
 
     // The old file would not open what was stored since.
     server.stop();
+    std::fs::remove_file(server.data.join("cluster-copy.key")).unwrap();
     std::fs::copy(&old_key, &key).unwrap();
     let why = server.try_start().await.unwrap_err();
     assert!(why.contains("as it was after the last rotation"), "{why}");

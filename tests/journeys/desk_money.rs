@@ -83,7 +83,7 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
 #[tokio::test]
 async fn uninvoiced_charges_name_the_detail_that_their_invoice_lacks() {
     let inn = Inn::open().await;
-    let seller = json!({"vat_id": "PL5260250274"});
+    let seller = json!({"vat_id": "PL5260250274", "without_vat": true});
     inn.staff.patch(&format!("/v1/hotels/{}", inn.id), &seller).await.expect(200);
     let offer = inn.partner.offer(&inn.id, &Stay::from_day(30, 3), "At the hotel").await;
     let booked = inn.partner.hold(&offer, "ann@guest.example").await;

@@ -22,7 +22,9 @@ async fn a_successful_payment_confirms_the_reservation_and_mails_the_receipt() {
     let (name, mail) = mails.iter().next().expect("one mail");
     assert_eq!(mails.len(), 1);
     assert!(name.contains(&format!("{}.receipt", payment.id)), "{name}");
-    for words in ["TEST: Receipt TEST-R-000001 from Hotel Grand", "application/pdf", "receipt-R-000001.pdf"] {
+    for words in
+        ["TEST: Receipt TEST-R-000001 from Hotel Grand", "application/pdf", "receipt-TEST-R-000001.pdf"]
+    {
         assert!(mail.contains(words), "{words} is not in {mail}");
     }
     assert!(!mail.contains("<Żółć>"));

@@ -132,7 +132,8 @@ fn no_number_is_given_to_two_documents_however_often_a_state_is_set_back() {
         issued.extend(documents(&bench, 6));
     }
     let series = |minute| {
-        ["R-#-000001", "RF-#-000001", "R-#-000002", "RF-#-000002"].map(|form| form.replace('#', minute))
+        ["R-#-000001", "RF-#-000001", "R-#-000002", "RF-#-000002"]
+            .map(|form| format!("TEST-{}", form.replace('#', minute)))
     };
     assert_eq!(issued, ["20270601093100", "20270601093200", "20270601093300"].map(series).concat());
 }

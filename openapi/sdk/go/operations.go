@@ -2027,7 +2027,7 @@ func (group *ClientsAPI) RotateSecret(ctx context.Context, clientID string, body
 
 // TakeOverHotel: Take over a client of a hotel.
 //
-// You become its `created_by`, so that it goes on working when its creator leaves.
+// You become its `creator_id`, so that it goes on working when its creator leaves.
 //
 // Scope: `staff:write`.
 func (group *ClientsAPI) TakeOverHotel(ctx context.Context, hotelID string, clientID string, options ...Option) error {

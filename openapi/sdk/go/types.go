@@ -6536,7 +6536,7 @@ type OAuthClient struct {
 	CreatedAt time.Time `json:"created_at"`
 	// The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the
 	// hotel.
-	CreatedBy string `json:"created_by,omitempty"`
+	CreatorID string `json:"creator_id,omitempty"`
 	// Grant types that the client can use.
 	GrantTypes []GrantType `json:"grant_types"`
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.

@@ -33,11 +33,13 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     sign_in(&mut browser, STAFF_EMAIL, &taxes).await;
     assert!(open(&mut browser, &taxes).await.has("type=\"hidden\" name=\"taxes.0.id\" value=\"vat\""));
     let csrf = open(&mut browser, &taxes).await.hidden("csrf");
-    let preview = browser.post(&taxes, &[("csrf", csrf.as_str()), ("reviewed", "1")]).await;
+    assert!(save(&mut browser, &taxes, "").await.has("No VAT is set for the nights from"));
+    let preview =
+        browser.post(&taxes, &[("csrf", csrf.as_str()), ("reviewed", "1"), ("without_vat", "1")]).await;
     assert!(preview.has("would get other taxes") && preview.has(&party.id.to_string()), "{}", preview.body);
     assert!(!stored().await.taxes.is_empty());
-    assert_eq!(save(&mut browser, &taxes, "").await.status, StatusCode::SEE_OTHER);
-    assert!(open(&mut browser, &taxes).await.has("suggestions for your country"));
+    assert_eq!(save(&mut browser, &taxes, "without_vat=1").await.status, StatusCode::SEE_OTHER);
+    assert!(!open(&mut browser, &taxes).await.has("suggestions for your country"));
     assert!(!stored().await.vat_on_fees);
 
     let rooms = "taxes.0.name=TVA&taxes.0.percent=10&taxes.0.included=1";

@@ -53,7 +53,7 @@ async fn a_discount_after_the_last_invoice_of_a_company_is_settled() {
 
 async fn from_portal(desk: &Desk, collected: i64) -> Value {
     let room_type = desk.get(&desk.at("")).await["room_types"][0]["id"].take();
-    let stay = json!({"room_type_id": room_type, "check_in": day(1), "check_out": day(2), "adults": 2, "total": euros(10_700)});
+    let stay = json!({"room_type_id": room_type, "check_in": day(1), "check_out": day(3), "adults": 2, "total": euros(10_700)});
     let booking = json!({"revision": 1, "status": "confirmed", "guest": {"name": "Ola"}, "stays": [stay], "collected": euros(collected)});
     desk.staff.put(&desk.at("/channel-reservations/portal/A1"), &booking).await.expect(200).json()
 }
@@ -63,6 +63,7 @@ async fn an_undone_no_show_keeps_the_amount_that_staff_has_corrected() {
     let desk = Desk::open().await;
     let booked = from_portal(&desk, 3_000).await;
     desk.act(&booked, "/correct-external-amount", json!({"kind": "collected", "amount": 10_000})).await;
+    desk.go_to(2).await;
     desk.act(&booked, "/no-show", json!({})).await;
     desk.staff.delete(&path(&booked, "/no-show")).await.expect(200);
     assert_eq!(desk.balance(&booked).await, 700);

@@ -79,7 +79,7 @@ async fn the_clients_and_the_mails_of_a_removed_manager_end_unless_they_are_take
         .expect(200);
     let clients = desk.at("/clients");
     let make = async |name: &str| {
-        mia.post(&clients, &json!({"name": name, "scope": "stays:read"})).await.expect(201).json()
+        mia.post(&clients, &json!({"name": name, "scope": "stays:read"})).await.expect(200).json()
     };
     let (_, till) = (make("Mine").await, make("Till").await);
     let user = mia.get("/v1/users/me").await.expect(200).json()["id"].take();

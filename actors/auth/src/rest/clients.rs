@@ -123,7 +123,7 @@ pub struct ClientBody {
     pub previous_secret_expires_at: Option<Instant>,
     /// The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the hotel.
     #[oai(skip_serializing_if_is_none)]
-    created_by: Option<String>,
+    creator_id: Option<String>,
 }
 
 /// A rotation of a client's secret.
@@ -305,7 +305,7 @@ impl From<ClientProfile> for ClientBody {
             grant_types: profile.grant_types.into_iter().map(Schema::from).collect(),
             redirect_uris: profile.redirect_uris,
             hotel_ids: profile.hotels,
-            created_by: profile.created_by.map(|user| user.to_string()),
+            creator_id: profile.created_by.map(|user| user.to_string()),
             created_at: profile.created_at.into(),
             revoked_at: profile.revoked_at.map(Into::into),
             previous_secret_expires_at: profile.overlap_until.map(Into::into),

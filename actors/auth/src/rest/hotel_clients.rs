@@ -87,7 +87,7 @@ impl HotelClients {
 
     /// Take over a client of a hotel
     ///
-    /// You become its `created_by`, so that it goes on working when its creator leaves.
+    /// You become its `creator_id`, so that it goes on working when its creator leaves.
     #[oai(
         path = "/hotels/:hotel_id/clients/:client_id/take-over",
         method = "post",

@@ -9,8 +9,8 @@ use group::{Catalog, Declaration, Index, Migration, Service, Tree, Turn, View};
 use protocol::{Principal, Timestamp, codec};
 use store::{Memory, Row, State};
 
-const FIRST: Version = Version { engine: 1, service: 1 };
-const SECOND: Version = Version { engine: 1, service: 2 };
+const FIRST: Version = Version { engine: 2, service: 1 };
+const SECOND: Version = Version { engine: 2, service: 2 };
 
 /// Each release stores a price for the command's number of nights. Its query returns the sum of the prices.
 macro_rules! release {

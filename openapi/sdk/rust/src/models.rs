@@ -1339,6 +1339,9 @@ pub struct CashEntry {
 /// An entry that staff makes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CashEntryCreate {
+    /// Confirms a `tip_payout` of more than the tips that are owed.
+    #[serde(rename = "allow_overdraft", skip_serializing_if = "Option::is_none")]
+    pub allow_overdraft: Option<bool>,
     /// In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
     #[serde(rename = "amount")]
     pub amount: i64,
@@ -3075,6 +3078,9 @@ pub struct ClusterVacuum {
     /// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
     #[serde(rename = "postponed")]
     pub postponed: Vec<String>,
+    /// Folders with damaged files that may still have the data, each with its node. Delete them yourself
+    #[serde(rename = "set_aside")]
+    pub set_aside: Vec<String>,
 }
 
 /// A firm, travel agent or tour operator that a hotel has rates for, bills, or pays commission.
@@ -7088,6 +7094,10 @@ pub struct Hotel {
     /// Values of the location that do not fit the coordinates. Omitted if there are none.
     #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
     pub warnings: Option<Vec<models::HotelWarning>>,
+    /// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+    /// no automatic invoice.
+    #[serde(rename = "without_vat", skip_serializing_if = "Option::is_none")]
+    pub without_vat: Option<bool>,
 }
 
 /// Changes to the calendars of a hotel: at most 5,000 updates.
@@ -7287,6 +7297,10 @@ pub struct HotelCreate {
     /// import that lacks it keeps the stored value.
     #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
     pub vat_on_fees: Option<bool>,
+    /// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+    /// no automatic invoice. An import that lacks it keeps the stored value.
+    #[serde(rename = "without_vat", skip_serializing_if = "Option::is_none")]
+    pub without_vat: Option<bool>,
 }
 
 /// A hotel was added.
@@ -8306,6 +8320,10 @@ pub struct HotelUpdate {
     /// they replace. Their amount is the same without it. It applies to the fees that are posted from then on.
     #[serde(rename = "vat_on_fees", skip_serializing_if = "Option::is_none")]
     pub vat_on_fees: Option<bool>,
+    /// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get
+    /// no automatic invoice.
+    #[serde(rename = "without_vat", skip_serializing_if = "Option::is_none")]
+    pub without_vat: Option<bool>,
 }
 
 /// A hotel, its room types or its rate plans changed.
@@ -8601,6 +8619,9 @@ pub struct Invoice {
     /// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
     #[serde(rename = "simplified")]
     pub simplified: bool,
+    /// `false` for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+    #[serde(rename = "tax_document")]
+    pub tax_document: bool,
     /// Whether it is marked as a test. Tests have their own series of numbers.
     #[serde(rename = "test")]
     pub test: bool,
@@ -8649,8 +8670,8 @@ pub struct InvoiceAddressUpdate {
 /// An invoice to issue.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceCreate {
-    /// The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an
-    /// erasure.
+    /// The company or person that it is addressed to. Without one it is `simplified`, up to the limit of the hotel's
+    /// country.
     #[serde(rename = "buyer", skip_serializing_if = "Option::is_none")]
     pub buyer: Option<models::Buyer>,
     /// The language of the document, such as `de` or `pt-PT`; by default the guest's.
@@ -8667,6 +8688,9 @@ pub struct InvoiceCreate {
     /// 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
     pub payment_days: Option<i32>,
+    /// Issues a plain bill, which is no tax document and needs no buyer.
+    #[serde(rename = "plain_bill", skip_serializing_if = "Option::is_none")]
+    pub plain_bill: Option<bool>,
     /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
     /// is.
     #[serde(rename = "prepaid_amount", skip_serializing_if = "Option::is_none")]
@@ -8694,10 +8718,12 @@ pub struct InvoiceCreatedEvent {
 }
 
 crate::values::open_enum! {
-    /// A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+    /// A detail that an invoice needs: the hotel's `vat_id`, the address of its buyer, or the hotel's `taxes` or
+    /// `without_vat`.
     InvoiceDetail {
         HotelVatId = "hotel_vat_id",
         BuyerAddress = "buyer_address",
+        HotelTaxes = "hotel_taxes",
     }
 }
 
@@ -10163,12 +10189,24 @@ pub struct LostPeriod {
     /// Whether the payments have been compared with the bank. The differences are findings.
     #[serde(rename = "bank_caught_up")]
     pub bank_caught_up: bool,
+    /// `false` if the server may only have been off. Then enter the work that was done on paper.
+    #[serde(rename = "data_lost")]
+    pub data_lost: bool,
     /// No business day closes before this time, unless the period is closed. Absent once it has passed.
     #[serde(rename = "days_open_until", skip_serializing_if = "Option::is_none")]
     pub days_open_until: Option<String>,
+    /// Whether invoices and receipts wait, because later numbers may have been issued.
+    #[serde(rename = "documents_paused")]
+    pub documents_paused: bool,
     /// When work went on.
     #[serde(rename = "ended_at")]
     pub ended_at: String,
+    /// The reservations whose saved cards are charged when the period is closed.
+    #[serde(rename = "held_charge_reservation_ids")]
+    pub held_charge_reservation_ids: Vec<String>,
+    /// The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
+    #[serde(rename = "last_invoice_number", skip_serializing_if = "Option::is_none")]
+    pub last_invoice_number: Option<String>,
     /// Whether the portals and calendar feeds have been read again.
     #[serde(rename = "portals_caught_up")]
     pub portals_caught_up: bool,
@@ -10406,12 +10444,15 @@ pub struct NightAudit {
     /// The matters that portals' calendar feeds leave to staff.
     #[serde(rename = "feed_tasks")]
     pub feed_tasks: Vec<models::CalendarFeedTask>,
-    /// Present after a restore or a recovery, until it is closed or for 30 days.
+    /// Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
     #[serde(rename = "lost_period", skip_serializing_if = "Option::is_none")]
     pub lost_period: Option<models::LostPeriod>,
     /// By night, from today on.
     #[serde(rename = "overbookings")]
     pub overbookings: Vec<models::Overbooking>,
+    /// The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+    #[serde(rename = "partly_numbered_room_type_ids")]
+    pub partly_numbered_room_type_ids: Vec<String>,
     /// The reservations of a surge, the oldest first: visitors have made unusually many in one day, with neither a
     /// payment nor a card. Decide about them with `reviewSurge`.
     #[serde(rename = "surge_reservation_ids")]
@@ -10419,6 +10460,10 @@ pub struct NightAudit {
     /// By kind.
     #[serde(rename = "tasks")]
     pub tasks: Vec<models::NightAuditTask>,
+    /// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no
+    /// automatic invoice.
+    #[serde(rename = "untaxed_from", skip_serializing_if = "Option::is_none")]
+    pub untaxed_from: Option<String>,
 }
 
 /// A stay or a reservation that needs a decision.
@@ -10454,6 +10499,7 @@ crate::values::open_enum! {
         MissingInvoice = "missing_invoice",
         KeysWithheld = "keys_withheld",
         UnsentMail = "unsent_mail",
+        KeysExposed = "keys_exposed",
     }
 }
 
@@ -10642,6 +10688,10 @@ pub struct OAuthClient {
     /// When the client was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the
+    /// hotel.
+    #[serde(rename = "creator_id", skip_serializing_if = "Option::is_none")]
+    pub creator_id: Option<String>,
     /// Grant types that the client can use.
     #[serde(rename = "grant_types")]
     pub grant_types: Vec<models::GrantType>,
@@ -11233,7 +11283,8 @@ pub struct Payment {
     #[serde(rename = "payment_method_name", skip_serializing_if = "Option::is_none")]
     pub payment_method_name: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
-    /// or recovery a new series begins: `R-20270601093000-000001`.
+    /// or recovery a new series begins: `R-20270601093000-000001`. Test receipts begin with `TEST-`. After an outage,
+    /// the number can come later.
     #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
     pub receipt_number: Option<String>,
     /// The receipts of the refunds, in the order of their numbers.
@@ -11518,13 +11569,15 @@ pub struct PaymentRequest {
 
 crate::values::open_enum! {
     /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
-    /// Secure, or the guest has not agreed to a charge of this amount.
+    /// Secure, or the guest has not agreed to a charge of this amount. With `outage` the guest has not been asked:
+    /// staff has to check whether it was paid while the server was down.
     PaymentRequestReason {
         Staff = "staff",
         NoCard = "no_card",
         ChargeFailed = "charge_failed",
         AuthenticationRequired = "authentication_required",
         NotAgreed = "not_agreed",
+        Outage = "outage",
     }
 }
 
@@ -11994,6 +12047,7 @@ crate::values::open_enum! {
         LastOperator = "last-operator",
         LineReferenceTaken = "line-reference-taken",
         LinkReplaced = "link-replaced",
+        LostPeriodOpen = "lost-period-open",
         MethodNotAllowed = "method-not-allowed",
         NoClientSecret = "no-client-secret",
         NoPlace = "no-place",
@@ -12553,6 +12607,9 @@ pub struct Refund {
 /// A refund to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RefundCreate {
+    /// Confirms a payout of more cash than the cash book has.
+    #[serde(rename = "allow_overdraft", skip_serializing_if = "Option::is_none")]
+    pub allow_overdraft: Option<bool>,
     /// In minor units of the payment's currency; by default all that is left.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<i64>,
@@ -13459,6 +13516,10 @@ pub struct ReservationCancel {
     /// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
     #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
     pub fee: Option<models::Money>,
+    /// For the hotel: the refund to a card waits for the end of the business day, so that a mistake can be reinstated
+    /// without it.
+    #[serde(rename = "refund_at_day_end", skip_serializing_if = "Option::is_none")]
+    pub refund_at_day_end: Option<bool>,
 }
 
 /// The guest, a partner, a portal or the hotel cancelled a reservation.
@@ -15376,6 +15437,9 @@ pub struct StayCancel {
     /// partners pay the fee that the room's policy sets.
     #[serde(rename = "fee", skip_serializing_if = "Option::is_none")]
     pub fee: Option<models::Money>,
+    /// As for `cancelReservation`.
+    #[serde(rename = "refund_at_day_end", skip_serializing_if = "Option::is_none")]
+    pub refund_at_day_end: Option<bool>,
 }
 
 /// A stay was cancelled alone, or with its reservation while it was in house or had a door.

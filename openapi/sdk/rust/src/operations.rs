@@ -1632,6 +1632,22 @@ impl ClientsApi<'_> {
         Request::new(self.0, Method::POST, "/v1/clients/{client_id}/secret", &[&client_id], json).body(body)
     }
 
+    /// Take over a client of a hotel.
+    ///
+    /// You become its `creator_id`, so that it goes on working when its creator leaves.
+    ///
+    /// Scope: `staff:write`.
+    pub fn take_over_hotel(&self, hotel_id: &str, client_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/hotels/{hotel_id}/clients/{client_id}/take-over",
+            &[&hotel_id, &client_id],
+            nothing,
+        )
+        .keyed()
+    }
+
     /// Change a client.
     ///
     /// Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
@@ -3729,10 +3745,11 @@ pub struct HotelsApi<'c>(&'c Client);
 impl HotelsApi<'_> {
     /// Close the lost period.
     ///
-    /// Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that
-    /// are over then close for good. Without a lost period it changes nothing.
+    /// Confirms that the changes of the night audit's `lost_period` have been entered. The business days that are
+    /// over then close for good, and the cards that have waited are charged. With `data_lost`, it needs
+    /// `hotel:write`. Without a lost period it changes nothing.
     ///
-    /// Scope: `hotel:write` or `hotel:manage`.
+    /// Scope: `hotel:write` or `billing:write` or `hotel:manage`.
     pub fn close_lost_period(&self, hotel_id: &str) -> Request<()> {
         Request::new(self.0, Method::POST, "/v1/hotels/{hotel_id}/lost-period/close", &[&hotel_id], nothing)
             .keyed()
@@ -3795,6 +3812,18 @@ impl HotelsApi<'_> {
     /// Returns the items of all pages. Pages are read when they are needed.
     pub fn list_all(&self, params: &models::ListHotelsParams) -> Pages<models::HotelSummary> {
         Pages::new(Request::new(self.0, Method::GET, "/v1/hotels", &[], json).query(params))
+    }
+
+    /// Report missing data.
+    ///
+    /// States that the night audit's `lost_period` was not only an outage, as when an earlier disk was put back.
+    /// Invoices and receipts begin a new series of numbers. Enter the missing data, and then close the period.
+    /// Without a lost period it changes nothing.
+    ///
+    /// Scope: `hotel:write` or `billing:write` or `hotel:manage`.
+    pub fn report_missing_data(&self, hotel_id: &str) -> Request<()> {
+        Request::new(self.0, Method::POST, "/v1/hotels/{hotel_id}/lost-period/report", &[&hotel_id], nothing)
+            .keyed()
     }
 
     /// Review a surge of reservations.
@@ -6232,7 +6261,8 @@ impl StaffApi<'_> {
 
     /// Remove a member of staff.
     ///
-    /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
+    /// The user is signed out, and the clients that they have made are revoked, unless somebody has taken them over.
+    /// If the hotel's `email` is theirs, it is removed. Nobody can remove themselves: 409 `own-role`.
     ///
     /// Scope: `staff:write`.
     pub fn remove_member(&self, hotel_id: &str, user_id: &str) -> Request<()> {
@@ -6458,6 +6488,22 @@ impl StaysApi<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/stays/{stay_id}/no-show",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+        .keyed()
+    }
+
+    /// Reinstate one cancelled room.
+    ///
+    /// Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn reinstate(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/reinstate",
             &[&reservation_id, &stay_id],
             json,
         )

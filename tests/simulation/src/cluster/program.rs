@@ -67,7 +67,10 @@ impl Effects<Payments> for AtBank {
     async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<PaymentsCommand> {
         let is_mail = matches!(
             effect,
-            Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. }
+            Effect::MailReceipt { .. }
+                | Effect::MailVoid { .. }
+                | Effect::MailRefund { .. }
+                | Effect::MailLoss { .. }
         );
         match Effects::<Payments>::perform(&self.relay, context, effect.clone()).await {
             Outcome::Done if !is_mail => {}

@@ -63,7 +63,9 @@ class AsyncBackups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Backup)
 
     async def delete(self, backup_id: str) -> None:
@@ -103,14 +105,24 @@ class AsyncBackups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Backup)
 
 
 class AsyncBlocks(_Resource):
     """Operations on blocks."""
 
-    def list(self, hotel_id: str, *, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.BlockPage, models.Block]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.BlockPage, models.Block]:
         """List the blocks of a hotel.
 
         By their last check-out, also those that are released or cancelled.
@@ -122,10 +134,16 @@ class AsyncBlocks(_Resource):
         - `updated_since`: Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/blocks", hotel_id), query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/blocks", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.BlockPage)
 
-    async def create(self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None) -> models.Block:
+    async def create(
+        self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None
+    ) -> models.Block:
         """Create a block.
 
         A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
@@ -133,7 +151,11 @@ class AsyncBlocks(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/blocks", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/blocks", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.Block)
 
     async def get(self, hotel_id: str, block_id: str) -> models.Block:
@@ -146,7 +168,9 @@ class AsyncBlocks(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id)))
         return response.model(models.Block)
 
-    async def update(self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None) -> models.Block:
+    async def update(
+        self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None
+    ) -> models.Block:
         """Change a block.
 
         Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It cannot have fewer rooms than are picked up:
@@ -154,7 +178,9 @@ class AsyncBlocks(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match)
+        )
         return response.model(models.Block)
 
     async def get_exposure(self, hotel_id: str, block_id: str) -> models.BlockExposure:
@@ -167,27 +193,47 @@ class AsyncBlocks(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}/exposure", hotel_id, block_id)))
         return response.model(models.BlockExposure)
 
-    async def release(self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Block:
+    async def release(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
         """Release a block.
 
         Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/release", hotel_id, block_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/release", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Block)
 
-    async def replace_link(self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Block:
+    async def replace_link(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
         """Replace the link of a block.
 
         Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/replace-link", hotel_id, block_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/replace-link", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Block)
 
-    def list_reservations(self, hotel_id: str, block_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_reservations(
+        self, hotel_id: str, block_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the reservations of a block.
 
         The oldest first, also cancelled ones, but without holds that have ended.
@@ -199,7 +245,15 @@ class AsyncBlocks(_Resource):
         call = Call("GET", path("/v1/hotels/{}/blocks/{}/reservations", hotel_id, block_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    async def import_rooming_list(self, hotel_id: str, block_id: str, body: models.RoomingList, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.RoomingListResult:
+    async def import_rooming_list(
+        self,
+        hotel_id: str,
+        block_id: str,
+        body: models.RoomingList,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.RoomingListResult:
         """Book a rooming list.
 
         Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
@@ -210,14 +264,24 @@ class AsyncBlocks(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the list would have
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/rooming-list", hotel_id, block_id), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/rooming-list", hotel_id, block_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.RoomingListResult)
 
 
 class AsyncBooks(_Resource):
     """Operations on books."""
 
-    def list_adjustments(self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None) -> AsyncPages[models.AdjustmentPage, models.Adjustment]:
+    def list_adjustments(
+        self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.AdjustmentPage, models.Adjustment]:
         """List the adjustments by staff.
 
         Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
@@ -229,7 +293,11 @@ class AsyncBooks(_Resource):
         - `by`: Only those of this user or client
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/adjustments", hotel_id), query={"from": from_, "to": to, "by": by, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/adjustments", hotel_id),
+            query={"from": from_, "to": to, "by": by, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.AdjustmentPage)
 
     async def get_adjustments_csv(self, hotel_id: str, *, from_: date, to: date, by: str | None = None) -> str:
@@ -243,7 +311,9 @@ class AsyncBooks(_Resource):
         - `to`: The last day, included
         - `by`: Only those of this user or client
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by})
+        )
         return response.text
 
     async def get(self, hotel_id: str, *, from_: date | None = None, to: date | None = None) -> models.Books:
@@ -256,7 +326,9 @@ class AsyncBooks(_Resource):
         - `from_`: The first of the closed days; by default 30 days before `to`
         - `to`: The last of the closed days; by default the last that is closed
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/books", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/books", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.Books)
 
     async def get_archive(self, hotel_id: str, *, from_: date, to: date, without_pdfs: bool | None = None) -> bytes:
@@ -273,10 +345,18 @@ class AsyncBooks(_Resource):
         - `to`: The last day, included
         - `without_pdfs`: Leaves out the PDFs of invoices, which take most of the time
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/books.zip", hotel_id), query={"from": from_, "to": to, "without_pdfs": without_pdfs}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/books.zip", hotel_id),
+                query={"from": from_, "to": to, "without_pdfs": without_pdfs},
+            )
+        )
         return response.content
 
-    def list_journal_entries(self, hotel_id: str, *, from_: date, to: date, preview: bool | None = None, limit: int | None = None) -> AsyncPages[models.JournalEntryPage, models.JournalEntry]:
+    def list_journal_entries(
+        self, hotel_id: str, *, from_: date, to: date, preview: bool | None = None, limit: int | None = None
+    ) -> AsyncPages[models.JournalEntryPage, models.JournalEntry]:
         """List the entries of the journal.
 
         Those of the closed days of a period, by date. They never change.
@@ -288,7 +368,11 @@ class AsyncBooks(_Resource):
         - `preview`: Also the entries that the open day has so far
         - `limit`: The maximum number of items of the page; 1,000 by default
         """
-        call = Call("GET", path("/v1/hotels/{}/journal", hotel_id), query={"from": from_, "to": to, "preview": preview, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/journal", hotel_id),
+            query={"from": from_, "to": to, "preview": preview, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.JournalEntryPage)
 
     async def get_journal_beancount(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -301,7 +385,9 @@ class AsyncBooks(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/journal.beancount", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.beancount", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     async def get_journal_csv(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -314,7 +400,9 @@ class AsyncBooks(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/journal.csv", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     async def get_journal_datev(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -327,10 +415,14 @@ class AsyncBooks(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/journal.datev.csv", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.datev.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
-    def list_ledger_balances(self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None) -> AsyncPages[models.LedgerBalancePage, models.LedgerBalance]:
+    def list_ledger_balances(
+        self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None
+    ) -> AsyncPages[models.LedgerBalancePage, models.LedgerBalance]:
         """List the balances of a ledger.
 
         A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
@@ -353,14 +445,18 @@ class AsyncBooks(_Resource):
 
         - `date`: The day at whose end the balances are taken; by default the open day so far
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/trial-balance", hotel_id), query={"date": date}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/trial-balance", hotel_id), query={"date": date})
+        )
         return response.model(models.TrialBalance)
 
 
 class AsyncCalendarFeeds(_Resource):
     """Operations on calendar feeds."""
 
-    def list_closures(self, hotel_id: str, *, from_: date, to: date, limit: int | None = None) -> AsyncPages[models.ClosurePage, models.Closure]:
+    def list_closures(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> AsyncPages[models.ClosurePage, models.Closure]:
         """List the closures of rooms.
 
         The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
@@ -375,7 +471,9 @@ class AsyncCalendarFeeds(_Resource):
         call = Call("GET", path("/v1/hotels/{}/closures", hotel_id), query={"from": from_, "to": to, "limit": limit})
         return AsyncPages(self._transport, call, models.ClosurePage)
 
-    def list(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.CalendarFeedPage, models.CalendarFeed]:
+    def list(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CalendarFeedPage, models.CalendarFeed]:
         """List the portals' calendar feeds.
 
         For managers.
@@ -387,7 +485,9 @@ class AsyncCalendarFeeds(_Resource):
         call = Call("GET", path("/v1/hotels/{}/feeds", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.CalendarFeedPage)
 
-    async def add(self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None) -> models.CalendarFeed:
+    async def add(
+        self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None
+    ) -> models.CalendarFeed:
         """Read a portal's calendar feed.
 
         It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
@@ -395,7 +495,9 @@ class AsyncCalendarFeeds(_Resource):
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/feeds", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/hotels/{}/feeds", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.CalendarFeed)
 
     async def delete(self, hotel_id: str, feed_id: str) -> None:
@@ -425,7 +527,13 @@ class AsyncCalendarFeeds(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/dismiss", hotel_id, feed_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/dismiss", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def refresh(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
         """Fetch a calendar feed now.
@@ -434,9 +542,17 @@ class AsyncCalendarFeeds(_Resource):
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/refresh", hotel_id, feed_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/refresh", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    async def create_closure_reservation(self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
+    async def create_closure_reservation(
+        self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Make a reservation of a closure.
 
         It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
@@ -444,7 +560,14 @@ class AsyncCalendarFeeds(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/reservations", hotel_id, feed_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/reservations", hotel_id, feed_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -463,10 +586,14 @@ class AsyncCalendars(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/ari", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/ari", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.Ari)
 
-    def get_for_hotel(self, hotel_id: str, *, from_: date, to: date) -> AsyncPages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
+    def get_for_hotel(
+        self, hotel_id: str, *, from_: date, to: date
+    ) -> AsyncPages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
         """Get the calendar of all room types.
 
         Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of `getCalendar`.
@@ -479,7 +606,14 @@ class AsyncCalendars(_Resource):
         call = Call("GET", path("/v1/hotels/{}/calendar", hotel_id), query={"from": from_, "to": to})
         return AsyncPages(self._transport, call, models.RoomTypeCalendarPage)
 
-    async def set_for_hotel(self, hotel_id: str, body: models.HotelCalendarUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.CalendarUpdateResult:
+    async def set_for_hotel(
+        self,
+        hotel_id: str,
+        body: models.HotelCalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
         """Set rates, inventory or restrictions of many nights and room types.
 
         All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
@@ -489,10 +623,20 @@ class AsyncCalendars(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the update would have
         """
-        response = await self._transport.send(Call("PUT", path("/v1/hotels/{}/calendar", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/calendar", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.CalendarUpdateResult)
 
-    def list_changes(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.CalendarChangePage, models.CalendarChange]:
+    def list_changes(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CalendarChangePage, models.CalendarChange]:
         """List the latest changes of the calendars.
 
         The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
@@ -514,7 +658,9 @@ class AsyncCalendars(_Resource):
         """
         await self._transport.send(Call("DELETE", path("/v1/hotels/{}/calendar-changes/{}", hotel_id, change_number)))
 
-    def get_for_room_type(self, hotel_id: str, room_type_id: str, *, from_: date, to: date) -> AsyncPages[models.CalendarNightPage, models.CalendarNight]:
+    def get_for_room_type(
+        self, hotel_id: str, room_type_id: str, *, from_: date, to: date
+    ) -> AsyncPages[models.CalendarNightPage, models.CalendarNight]:
         """Get the calendar of a room type.
 
         One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights. For `If-Match`, the
@@ -525,10 +671,20 @@ class AsyncCalendars(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        call = Call("GET", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), query={"from": from_, "to": to})
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), query={"from": from_, "to": to}
+        )
         return AsyncPages(self._transport, call, models.CalendarNightPage)
 
-    async def set_for_room_type(self, hotel_id: str, room_type_id: str, body: models.CalendarUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.CalendarUpdateResult:
+    async def set_for_room_type(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.CalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
         """Set rates, inventory or restrictions for a range of nights.
 
         Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
@@ -538,7 +694,15 @@ class AsyncCalendars(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the update would have
         """
-        response = await self._transport.send(Call("PUT", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.CalendarUpdateResult)
 
 
@@ -554,10 +718,14 @@ class AsyncCashBook(_Resource):
 
         - `date`: The business date; by default the present one
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book", hotel_id), query={"date": date}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/cash-book", hotel_id), query={"date": date})
+        )
         return response.model(models.CashDay)
 
-    def list_entries(self, hotel_id: str, *, date: date | None = None, limit: int | None = None) -> AsyncPages[models.CashEntryPage, models.CashEntry]:
+    def list_entries(
+        self, hotel_id: str, *, date: date | None = None, limit: int | None = None
+    ) -> AsyncPages[models.CashEntryPage, models.CashEntry]:
         """List the entries of the cash book.
 
         Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
@@ -570,7 +738,9 @@ class AsyncCashBook(_Resource):
         call = Call("GET", path("/v1/hotels/{}/cash-book/entries", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.CashEntryPage)
 
-    async def create_entry(self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None) -> models.CashEntry:
+    async def create_entry(
+        self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
         """Add an entry to the cash book.
 
         It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
@@ -578,7 +748,14 @@ class AsyncCashBook(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/cash-book/entries", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CashEntry)
 
     async def get_entry(self, hotel_id: str, entry_number: int) -> models.CashEntry:
@@ -588,10 +765,14 @@ class AsyncCashBook(_Resource):
 
         Scope: `billing:write` or `books:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book/entries/{}", hotel_id, entry_number)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/cash-book/entries/{}", hotel_id, entry_number))
+        )
         return response.model(models.CashEntry)
 
-    async def reverse_entry(self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None) -> models.CashEntry:
+    async def reverse_entry(
+        self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
         """Reverse an entry of the cash book.
 
         For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
@@ -599,7 +780,13 @@ class AsyncCashBook(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/cash-book/entries/{}/reverse", hotel_id, entry_number), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries/{}/reverse", hotel_id, entry_number),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CashEntry)
 
 
@@ -613,7 +800,9 @@ class AsyncChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/channel-connection", hotel_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/channel-connection", hotel_id), if_match=if_match)
+        )
 
     async def get(self, hotel_id: str) -> models.ChannelConnection:
         """Get the connection to a channel manager.
@@ -625,7 +814,9 @@ class AsyncChannelConnections(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/channel-connection", hotel_id)))
         return response.model(models.ChannelConnection)
 
-    async def update(self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None) -> models.ChannelConnection:
+    async def update(
+        self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
         """Map rooms and rates, or switch the connection.
 
         While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
@@ -633,10 +824,14 @@ class AsyncChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
         return response.model(models.ChannelConnection)
 
-    async def set(self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None) -> models.ChannelConnection:
+    async def set(
+        self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
         """Connect a channel manager.
 
         Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few seconds, the
@@ -645,10 +840,14 @@ class AsyncChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
         return response.model(models.ChannelConnection)
 
-    async def close(self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ChannelConnection:
+    async def close(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
         """Close the rooms and switch off.
 
         Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
@@ -656,7 +855,14 @@ class AsyncChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/close", hotel_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/close", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelConnection)
 
     async def compare(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
@@ -667,7 +873,13 @@ class AsyncChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/compare", hotel_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/compare", hotel_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def preview(self, hotel_id: str, *, from_: date | None = None) -> models.ChannelPreview:
         """Preview what the channel manager gets.
@@ -679,24 +891,41 @@ class AsyncChannelConnections(_Resource):
 
         - `from_`: The first night; today by default. The preview stays within the nights that are sent.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/channel-connection/preview", hotel_id), query={"from": from_}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-connection/preview", hotel_id), query={"from": from_})
+        )
         return response.model(models.ChannelPreview)
 
-    async def replace_webhook_key(self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ChannelConnection:
+    async def replace_webhook_key(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
         """Replace the key of the channel manager's webhook.
 
         The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/replace-webhook-key", hotel_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/replace-webhook-key", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelConnection)
 
 
 class AsyncChannelMessages(_Resource):
     """Operations on channel messages."""
 
-    def list(self, hotel_id: str, *, status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None, limit: int | None = None) -> AsyncPages[models.ChannelMessagePage, models.ChannelMessage]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.ChannelMessagePage, models.ChannelMessage]:
         """List the messages from portals.
 
         The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
@@ -710,7 +939,14 @@ class AsyncChannelMessages(_Resource):
         call = Call("GET", path("/v1/hotels/{}/channel-messages", hotel_id), query={"status": status, "limit": limit})
         return AsyncPages(self._transport, call, models.ChannelMessagePage)
 
-    async def accept(self, hotel_id: str, message_id: str, body: models.ChannelAmounts | None = None, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    async def accept(
+        self,
+        hotel_id: str,
+        message_id: str,
+        body: models.ChannelAmounts | None = None,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.ChannelMessage:
         """Accept a message with doubts.
 
         Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need `refunds:write`. One
@@ -718,20 +954,38 @@ class AsyncChannelMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/accept", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/accept", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    async def map_room(self, hotel_id: str, message_id: str, body: models.ChannelMessageRoom, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    async def map_room(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRoom, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Map the room of a message.
 
         Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/map-room", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/map-room", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    async def resolve(self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    async def resolve(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Resolve a message from a portal.
 
         Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again. 404 if a later
@@ -739,17 +993,33 @@ class AsyncChannelMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/resolve", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/resolve", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    async def set_rate(self, hotel_id: str, message_id: str, body: models.ChannelMessageRate, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    async def set_rate(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRate, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Set the rate of exchange of a message.
 
         Answers the problem `currency`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/set-rate", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/set-rate", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
 
@@ -764,10 +1034,20 @@ class AsyncChannelReservations(_Resource):
 
         Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
+        )
         return response.model(models.ChannelDelivery)
 
-    async def put(self, hotel_id: str, channel: str, external_id: str, body: models.ChannelReservation, *, if_match: str | None = None) -> models.ChannelDelivery:
+    async def put(
+        self,
+        hotel_id: str,
+        channel: str,
+        external_id: str,
+        body: models.ChannelReservation,
+        *,
+        if_match: str | None = None,
+    ) -> models.ChannelDelivery:
         """Deliver a portal's reservation.
 
         Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
@@ -785,14 +1065,23 @@ class AsyncChannelReservations(_Resource):
 
         Scope: `channel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
         return response.model(models.ChannelDelivery)
 
 
 class AsyncCities(_Resource):
     """Operations on cities."""
 
-    def list(self, *, q: str | None = None, limit: int | None = None) -> AsyncPages[models.CityMatchPage, models.CityMatch]:
+    def list(
+        self, *, q: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.CityMatchPage, models.CityMatch]:
         """List cities.
 
         Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
@@ -810,7 +1099,9 @@ class AsyncCities(_Resource):
 class AsyncClients(_Resource):
     """Operations on clients."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.OAuthClientPage, models.OAuthClient]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.OAuthClientPage, models.OAuthClient]:
         """List clients.
 
         Sorted by id, including revoked clients.
@@ -855,7 +1146,9 @@ class AsyncClients(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/clients/{}", client_id)))
         return response.model(models.OAuthClient)
 
-    async def update(self, client_id: str, body: models.OAuthClientUpdate, *, if_match: str | None = None) -> models.OAuthClient:
+    async def update(
+        self, client_id: str, body: models.OAuthClientUpdate, *, if_match: str | None = None
+    ) -> models.OAuthClient:
         """Change a client.
 
         Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
@@ -863,10 +1156,14 @@ class AsyncClients(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/clients/{}", client_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/clients/{}", client_id), body=body, if_match=if_match)
+        )
         return response.model(models.OAuthClient)
 
-    async def rotate_secret(self, client_id: str, body: models.OAuthClientRotateSecret | None = None, *, if_match: str | None = None) -> models.OAuthClientCredentials:
+    async def rotate_secret(
+        self, client_id: str, body: models.OAuthClientRotateSecret | None = None, *, if_match: str | None = None
+    ) -> models.OAuthClientCredentials:
         """Rotate a client's secret.
 
         The response contains the new secret, which cannot be read again. The previous secret stays valid for a while, so that
@@ -877,10 +1174,14 @@ class AsyncClients(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/clients/{}/secret", client_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("POST", path("/v1/clients/{}/secret", client_id), body=body, if_match=if_match)
+        )
         return response.model(models.OAuthClientCredentials)
 
-    def list_for_hotel(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.OAuthClientPage, models.OAuthClient]:
+    def list_for_hotel(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.OAuthClientPage, models.OAuthClient]:
         """List the clients of a hotel.
 
         The oldest first, without those that are revoked. A client that an operator has created is listed if it works for this hotel alone,
@@ -918,11 +1219,17 @@ class AsyncClients(_Resource):
     async def take_over_hotel(self, hotel_id: str, client_id: str, *, idempotency_key: str | None = None) -> None:
         """Take over a client of a hotel.
 
-        You become its `created_by`, so that it goes on working when its creator leaves.
+        You become its `creator_id`, so that it goes on working when its creator leaves.
 
         Scope: `staff:write`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/clients/{}/take-over", hotel_id, client_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/clients/{}/take-over", hotel_id, client_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class AsyncCluster(_Resource):
@@ -939,7 +1246,9 @@ class AsyncCluster(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/cluster")))
         return response.model(models.Cluster)
 
-    def list_audit(self, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.AuditRecordPage, models.AuditRecord]:
+    def list_audit(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.AuditRecordPage, models.AuditRecord]:
         """Get the audit log.
 
         Newest first; the oldest entries are dropped. A single node has none.
@@ -952,14 +1261,18 @@ class AsyncCluster(_Resource):
         call = Call("GET", path("/v1/cluster/audit"), query={"updated_since": updated_since, "limit": limit})
         return AsyncPages(self._transport, call, models.AuditRecordPage)
 
-    async def set_balancing(self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
+    async def set_balancing(
+        self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None
+    ) -> models.ClusterBalancing:
         """Turn automatic balancing on or off.
 
         It is on in a new cluster. A move that has started continues.
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/balancing"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/balancing"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterBalancing)
 
     async def check(self, *, id: str | None = None, idempotency_key: str | None = None) -> models.ClusterCheck:
@@ -972,10 +1285,14 @@ class AsyncCluster(_Resource):
 
         - `id`: Continues the check whose response had this `next_id`
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/check"), query={"id": id}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/check"), query={"id": id}, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterCheck)
 
-    async def configure(self, body: models.ClusterSettingsUpdate, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterSettingsChange:
+    async def configure(
+        self, body: models.ClusterSettingsUpdate, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterSettingsChange:
         """Change settings.
 
         Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the background.
@@ -986,10 +1303,20 @@ class AsyncCluster(_Resource):
 
         - `dry_run`: Return the changes without applying them
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/configure"), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/configure"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterSettingsChange)
 
-    async def get_history(self, *, since: datetime | None = None, step_seconds: int | None = None) -> models.ClusterHistory:
+    async def get_history(
+        self, *, since: datetime | None = None, step_seconds: int | None = None
+    ) -> models.ClusterHistory:
         """Get the last hours of the nodes.
 
         Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a node is down it
@@ -1000,10 +1327,14 @@ class AsyncCluster(_Resource):
         - `since`: Only samples from this instant on
         - `step_seconds`: Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the worst
         """
-        response = await self._transport.send(Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds})
+        )
         return response.model(models.ClusterHistory)
 
-    def list_outbox(self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None) -> AsyncPages[models.OutboxRowPage, models.OutboxRow]:
+    def list_outbox(
+        self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.OutboxRowPage, models.OutboxRow]:
         """List pending and failed outbox rows.
 
         Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
@@ -1017,7 +1348,9 @@ class AsyncCluster(_Resource):
         call = Call("GET", path("/v1/cluster/outbox"), query={"kind": kind, "limit": limit})
         return AsyncPages(self._transport, call, models.OutboxRowPage)
 
-    async def rebalance(self, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterRebalanceResult:
+    async def rebalance(
+        self, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterRebalanceResult:
         """Balance groups and leaders over the nodes.
 
         Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too, which unpins them.
@@ -1027,7 +1360,14 @@ class AsyncCluster(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/rebalance"), query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/rebalance"),
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterRebalanceResult)
 
     async def get_settings(self) -> models.ClusterSettings:
@@ -1060,14 +1400,18 @@ class AsyncCluster(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/vacuum"), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/vacuum"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterVacuum)
 
 
 class AsyncCompanies(_Resource):
     """Operations on companies."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.CompanyPage, models.Company]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.CompanyPage, models.Company]:
         """List the companies.
 
         By name, including those that are not active.
@@ -1077,17 +1421,28 @@ class AsyncCompanies(_Resource):
         - `updated_since`: Only if changed at or after this instant
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/companies", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/companies", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.CompanyPage)
 
-    async def create(self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None) -> models.Company:
+    async def create(
+        self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None
+    ) -> models.Company:
         """Add a company.
 
         By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Company)
 
     async def get(self, hotel_id: str, company_id: str) -> models.Company:
@@ -1100,7 +1455,9 @@ class AsyncCompanies(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}", hotel_id, company_id)))
         return response.model(models.Company)
 
-    async def update(self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None) -> models.Company:
+    async def update(
+        self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None
+    ) -> models.Company:
         """Change a company.
 
         Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
@@ -1108,7 +1465,9 @@ class AsyncCompanies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match)
+        )
         return response.model(models.Company)
 
     async def get_account(self, hotel_id: str, company_id: str) -> models.CompanyAccount:
@@ -1118,10 +1477,14 @@ class AsyncCompanies(_Resource):
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/account", hotel_id, company_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/companies/{}/account", hotel_id, company_id))
+        )
         return response.model(models.CompanyAccount)
 
-    async def get_commission(self, hotel_id: str, company_id: str, *, from_: date, to: date) -> models.CompanyCommission:
+    async def get_commission(
+        self, hotel_id: str, company_id: str, *, from_: date, to: date
+    ) -> models.CompanyCommission:
         """Get the commission of a company.
 
         It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
@@ -1132,7 +1495,13 @@ class AsyncCompanies(_Resource):
         - `from_`: The first date
         - `to`: The last date, included; at most 731 days later
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/commission", hotel_id, company_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/commission", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
         return response.model(models.CompanyCommission)
 
     async def get_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
@@ -1142,20 +1511,45 @@ class AsyncCompanies(_Resource):
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number))
+        )
         return response.model(models.CompanyEntry)
 
-    async def allocate_payment(self, hotel_id: str, company_id: str, entry_number: int, body: models.CompanyPaymentAllocate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def allocate_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyPaymentAllocate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Settle invoices with the credit of a payment.
 
         Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    async def reverse_payment(self, hotel_id: str, company_id: str, entry_number: int, body: models.CompanyEntryReverse, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def reverse_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyEntryReverse,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Reverse a payment or a write-off of a company.
 
         For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
@@ -1163,10 +1557,19 @@ class AsyncCompanies(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    async def create_invoice(self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None) -> models.Invoice:
+    async def create_invoice(
+        self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None
+    ) -> models.Invoice:
         """Invoice a company.
 
         One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due after the company's
@@ -1175,10 +1578,19 @@ class AsyncCompanies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/invoices", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/invoices", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
-    async def create_payment(self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def create_payment(
+        self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Record a payment of a company.
 
         It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
@@ -1186,20 +1598,43 @@ class AsyncCompanies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/payments", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/payments", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    async def create_refund(self, hotel_id: str, company_id: str, body: models.CompanyRefundCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def create_refund(
+        self, hotel_id: str, company_id: str, body: models.CompanyRefundCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Record a refund to a company.
 
         The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
 
         Scope: `billing:write` with `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/refunds", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/refunds", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    async def create_settlement(self, hotel_id: str, company_id: str, body: models.CompanySettlementCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def create_settlement(
+        self,
+        hotel_id: str,
+        company_id: str,
+        body: models.CompanySettlementCreate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Settle reservations with a portal or an agent.
 
         Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
@@ -1208,7 +1643,14 @@ class AsyncCompanies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/settlements", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/settlements", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
     async def get_statement(self, hotel_id: str, company_id: str, *, from_: date, to: date) -> models.CompanyStatement:
@@ -1221,10 +1663,18 @@ class AsyncCompanies(_Resource):
         - `from_`: The first date
         - `to`: The last date, included; at most 731 days later
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/statement", hotel_id, company_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/statement", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
         return response.model(models.CompanyStatement)
 
-    async def create_write_off(self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    async def create_write_off(
+        self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Write off an open item of a company.
 
         A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
@@ -1233,7 +1683,14 @@ class AsyncCompanies(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/write-offs", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/write-offs", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
     async def remove_for_reservation(self, reservation_id: str, *, if_match: str | None = None) -> None:
@@ -1244,9 +1701,13 @@ class AsyncCompanies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match)
+        )
 
-    async def set_for_reservation(self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None) -> models.Reservation:
+    async def set_for_reservation(
+        self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Set the company of a reservation.
 
         For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
@@ -1255,7 +1716,9 @@ class AsyncCompanies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
     async def remove_reservation_portal(self, reservation_id: str, *, if_match: str | None = None) -> None:
@@ -1266,9 +1729,13 @@ class AsyncCompanies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match)
+        )
 
-    async def set_reservation_portal(self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None) -> models.Reservation:
+    async def set_reservation_portal(
+        self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Set the portal of a reservation.
 
         Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
@@ -1277,14 +1744,18 @@ class AsyncCompanies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
 
 class AsyncDestinations(_Resource):
     """Operations on destinations."""
 
-    def list(self, *, q: str | None = None, limit: int | None = None) -> AsyncPages[models.DestinationPage, models.Destination]:
+    def list(
+        self, *, q: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.DestinationPage, models.Destination]:
         """List destinations.
 
         Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
@@ -1310,7 +1781,9 @@ class AsyncDocuments(_Resource):
 
         Scope: `documents`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/documents"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/documents"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.content
 
 
@@ -1347,7 +1820,9 @@ class AsyncEnquiries(_Resource):
         call = Call("GET", path("/v1/hotels/{}/enquiries", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.EnquiryPage)
 
-    async def create(self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None) -> models.Enquiry:
+    async def create(
+        self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None
+    ) -> models.Enquiry:
         """Send an enquiry.
 
         Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
@@ -1357,7 +1832,14 @@ class AsyncEnquiries(_Resource):
 
         Scope: `reservations:write`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/enquiries", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Enquiry)
 
     async def dismiss(self, hotel_id: str, body: models.EnquiryDismiss, *, idempotency_key: str | None = None) -> None:
@@ -1367,7 +1849,14 @@ class AsyncEnquiries(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/enquiries/dismiss", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries/dismiss", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def get(self, hotel_id: str, enquiry_id: str) -> models.Enquiry:
         """Get an enquiry.
@@ -1383,7 +1872,14 @@ class AsyncEnquiries(_Resource):
 class AsyncEvents(_Resource):
     """Operations on events."""
 
-    def list(self, *, types: str | None = None, hotel_id: str | None = None, after: str | None = None, limit: int | None = None) -> AsyncPages[models.EventPage, models.Event]:
+    def list(
+        self,
+        *,
+        types: str | None = None,
+        hotel_id: str | None = None,
+        after: str | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.EventPage, models.Event]:
         """List events.
 
         Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with their folios,
@@ -1402,7 +1898,9 @@ class AsyncEvents(_Resource):
         - `after`: Only events after this one (`evt_…`)
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/events"), query={"types": types, "hotel_id": hotel_id, "after": after, "limit": limit})
+        call = Call(
+            "GET", path("/v1/events"), query={"types": types, "hotel_id": hotel_id, "after": after, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.EventPage)
 
 
@@ -1419,7 +1917,9 @@ class AsyncExports(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/export/hotel.jsonl", hotel_id)))
         return response.text
 
-    def list_invoices(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.InvoiceRecordPage, models.InvoiceRecord]:
+    def list_invoices(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.InvoiceRecordPage, models.InvoiceRecord]:
         """Export invoices.
 
         With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
@@ -1432,7 +1932,9 @@ class AsyncExports(_Resource):
         call = Call("GET", path("/v1/hotels/{}/export/invoices", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.InvoiceRecordPage)
 
-    async def import_invoice_records(self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None) -> None:
+    async def import_invoice_records(
+        self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None
+    ) -> None:
         """Import the invoices of an export.
 
         For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it changes nothing.
@@ -1440,9 +1942,18 @@ class AsyncExports(_Resource):
 
         Scope: `imports:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/export/invoices", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/invoices", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def list_records(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.OriginalRecordPage, models.OriginalRecord]:
+    def list_records(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.OriginalRecordPage, models.OriginalRecord]:
         """Export records.
 
         The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
@@ -1456,7 +1967,9 @@ class AsyncExports(_Resource):
         call = Call("GET", path("/v1/hotels/{}/export/records", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.OriginalRecordPage)
 
-    async def import_records(self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None) -> models.OriginalRecordsResult:
+    async def import_records(
+        self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None
+    ) -> models.OriginalRecordsResult:
         """Import the records of an export.
 
         For managers of the same hotel on another server, after its rooms. The entries of accounts come after the invoices. Records
@@ -1467,10 +1980,19 @@ class AsyncExports(_Resource):
 
         Scope: `imports:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/export/records", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/records", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.OriginalRecordsResult)
 
-    def list_reservations(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationRecordPage, models.ReservationRecord]:
+    def list_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationRecordPage, models.ReservationRecord]:
         """Export reservations.
 
         All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
@@ -1499,14 +2021,29 @@ class AsyncExtras(_Resource):
         call = Call("GET", path("/v1/hotels/{}/extras", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ExtraPage)
 
-    async def create(self, hotel_id: str, body: models.ExtraCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Extra:
+    async def create(
+        self,
+        hotel_id: str,
+        body: models.ExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Extra:
         """Add an extra.
 
         Its name must be new. A hotel has at most 20.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/extras", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/extras", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Extra)
 
     async def delete(self, hotel_id: str, extra_id: str, *, if_match: str | None = None) -> None:
@@ -1516,7 +2053,9 @@ class AsyncExtras(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), if_match=if_match)
+        )
 
     async def get(self, hotel_id: str, extra_id: str) -> models.Extra:
         """Get an extra.
@@ -1528,7 +2067,15 @@ class AsyncExtras(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id)))
         return response.model(models.Extra)
 
-    async def update(self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.Extra:
+    async def update(
+        self,
+        hotel_id: str,
+        extra_id: str,
+        body: models.ExtraUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.Extra:
         """Change an extra.
 
         It keeps its id under another name. Reservations keep the price that they have booked.
@@ -1537,14 +2084,29 @@ class AsyncExtras(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the extra as it would be
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/extras/{}", hotel_id, extra_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.Extra)
 
 
 class AsyncFindings(_Resource):
     """Operations on findings."""
 
-    def list(self, *, open: bool | None = None, guest_affected: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.FindingPage, models.Finding]:
+    def list(
+        self,
+        *,
+        open: bool | None = None,
+        guest_affected: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.FindingPage, models.Finding]:
         """List findings.
 
         The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
@@ -1557,7 +2119,11 @@ class AsyncFindings(_Resource):
         - `updated_since`: Only if found, ended or mailed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/findings"), query={"open": open, "guest_affected": guest_affected, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/findings"),
+            query={"open": open, "guest_affected": guest_affected, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.FindingPage)
 
     async def get(self, payment_id: str) -> models.Finding:
@@ -1577,10 +2143,14 @@ class AsyncFindings(_Resource):
 
         Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/findings/{}/mail", payment_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/findings/{}/mail", payment_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Finding)
 
-    async def resolve(self, payment_id: str, body: models.FindingResolve, *, idempotency_key: str | None = None) -> models.Finding:
+    async def resolve(
+        self, payment_id: str, body: models.FindingResolve, *, idempotency_key: str | None = None
+    ) -> models.Finding:
         """Resolve a finding.
 
         Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
@@ -1588,14 +2158,29 @@ class AsyncFindings(_Resource):
 
         Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/findings/{}/resolve", payment_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/findings/{}/resolve", payment_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Finding)
 
 
 class AsyncFolios(_Resource):
     """Operations on folios."""
 
-    def list_lines(self, hotel_id: str, *, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.FolioLinePage, models.FolioLine]:
+    def list_lines(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.FolioLinePage, models.FolioLine]:
         """List the folio lines of a hotel.
 
         Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
@@ -1608,10 +2193,22 @@ class AsyncFolios(_Resource):
         - `updated_since`: Only if posted at or after this instant, or if its invoice has changed since
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/folio-lines", hotel_id), query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/folio-lines", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.FolioLinePage)
 
-    async def agree_price(self, reservation_id: str, body: models.PriceAgreement, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def agree_price(
+        self,
+        reservation_id: str,
+        body: models.PriceAgreement,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Agree a price.
 
         Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
@@ -1622,7 +2219,16 @@ class AsyncFolios(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the difference
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/agree-price", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/agree-price", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def get_bill(self, reservation_id: str, *, payer: str | None = None) -> bytes:
@@ -1635,10 +2241,19 @@ class AsyncFolios(_Resource):
 
         - `payer`: `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer})
+        )
         return response.content
 
-    async def correct_external_amount(self, reservation_id: str, body: models.ExternalAmountCorrect, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    async def correct_external_amount(
+        self,
+        reservation_id: str,
+        body: models.ExternalAmountCorrect,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Correct an amount of a portal or a former system.
 
         Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
@@ -1648,10 +2263,25 @@ class AsyncFolios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/correct-external-amount", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/correct-external-amount", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    async def explain_refund(self, reservation_id: str, body: models.RefundExplain, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def explain_refund(
+        self,
+        reservation_id: str,
+        body: models.RefundExplain,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Explain a refund.
 
         A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
@@ -1659,7 +2289,15 @@ class AsyncFolios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/explain-refund", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/explain-refund", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def get(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
@@ -1672,10 +2310,19 @@ class AsyncFolios(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key})
+        )
         return response.model(models.Folio)
 
-    async def create_discount(self, reservation_id: str, body: models.FolioDiscountCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def create_discount(
+        self,
+        reservation_id: str,
+        body: models.FolioDiscountCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Give a discount.
 
         It lowers its lines and their taxes in proportion, follows them to another payer, and lapses with them. If they were paid, the
@@ -1683,20 +2330,50 @@ class AsyncFolios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/discounts", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/discounts", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    async def create_extra(self, reservation_id: str, body: models.FolioExtraCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def create_extra(
+        self,
+        reservation_id: str,
+        body: models.FolioExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Post an extra or an article to a folio.
 
         As `createFolioLine`, with the name, the price and the tax from the hotel's price list.
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/extras", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/extras", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    async def create_line(self, reservation_id: str, body: models.FolioLineCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def create_line(
+        self,
+        reservation_id: str,
+        body: models.FolioLineCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Post a charge to a folio.
 
         It becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With `folio:write` alone, only
@@ -1706,7 +2383,15 @@ class AsyncFolios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
     async def get_line(self, reservation_id: str, line_number: int) -> models.FolioLine:
@@ -1716,10 +2401,20 @@ class AsyncFolios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/folio/lines/{}", reservation_id, line_number)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio/lines/{}", reservation_id, line_number))
+        )
         return response.model(models.FolioLine)
 
-    async def reverse_line(self, reservation_id: str, line_number: int, body: models.CorrectionReason | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def reverse_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.CorrectionReason | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Reverse a line of a folio.
 
         Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
@@ -1728,10 +2423,26 @@ class AsyncFolios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    async def split_line(self, reservation_id: str, line_number: int, body: models.FolioLineSplit, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    async def split_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.FolioLineSplit,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Split a charge.
 
         An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes and its discounts. A night or
@@ -1742,10 +2453,25 @@ class AsyncFolios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    async def move_lines(self, reservation_id: str, body: models.FolioLinesMove, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    async def move_lines(
+        self,
+        reservation_id: str,
+        body: models.FolioLinesMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Move charges to another payer.
 
         Each gets a reversal and a copy with `moved_from_line_number`. Payments, and charges on a valid invoice, cannot move. Discounts go
@@ -1755,10 +2481,20 @@ class AsyncFolios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/move-lines", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/move-lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    async def set_routing(self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None) -> models.Folio:
+    async def set_routing(
+        self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None
+    ) -> models.Folio:
         """Set the payers of new charges.
 
         For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
@@ -1766,10 +2502,19 @@ class AsyncFolios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Folio)
 
-    async def create_tax_waiver(self, reservation_id: str, body: models.FolioTaxWaiverCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def create_tax_waiver(
+        self,
+        reservation_id: str,
+        body: models.FolioTaxWaiverCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Waive tourist tax.
 
         It covers the nights that the stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and
@@ -1777,20 +2522,44 @@ class AsyncFolios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/folio/tax-waivers", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/tax-waivers", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    async def waive_fees(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def waive_fees(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Waive unpaid fees.
 
         The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/waive-fees", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/waive-fees", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def create_write_off(self, reservation_id: str, body: models.WriteOffCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    async def create_write_off(
+        self,
+        reservation_id: str,
+        body: models.WriteOffCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Write off a balance.
 
         Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
@@ -1799,14 +2568,24 @@ class AsyncFolios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/write-offs", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/write-offs", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
 
 class AsyncFrontDesk(_Resource):
     """Operations on front desk."""
 
-    def list_arrivals(self, hotel_id: str, *, date: date, limit: int | None = None) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+    def list_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the arrivals of a date.
 
         The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
@@ -1819,7 +2598,9 @@ class AsyncFrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.HotelStayPage)
 
-    def list_departures(self, hotel_id: str, *, date: date, limit: int | None = None) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+    def list_departures(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the departures of a date.
 
         The stays with this date of departure, one for each room. Early departures are included.
@@ -1832,7 +2613,9 @@ class AsyncFrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/departures", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.HotelStayPage)
 
-    def list_deposits(self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_deposits(
+        self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List unpaid deposits.
 
         Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
@@ -1858,7 +2641,9 @@ class AsyncFrontDesk(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/emergency-list.pdf", hotel_id)))
         return response.content
 
-    def list_in_house(self, hotel_id: str, *, date: date, limit: int | None = None) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+    def list_in_house(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the in-house guests of a date.
 
         For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
@@ -1883,7 +2668,9 @@ class AsyncFrontDesk(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/night-audit", hotel_id)))
         return response.model(models.NightAudit)
 
-    def list_options(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_options(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List open options.
 
         The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
@@ -1896,7 +2683,9 @@ class AsyncFrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/options", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    def list_overdue_arrivals(self, hotel_id: str, *, date: date, limit: int | None = None) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+    def list_overdue_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List overdue arrivals.
 
         For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
@@ -1910,7 +2699,9 @@ class AsyncFrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.HotelStayPage)
 
-    def list_payment_requests(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_payment_requests(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List unpaid payment links.
 
         Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
@@ -1922,7 +2713,9 @@ class AsyncFrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/payment-requests", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    def list_register(self, hotel_id: str, *, from_: date, to: date, limit: int | None = None) -> AsyncPages[models.RegisterEntryPage, models.RegisterEntry]:
+    def list_register(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> AsyncPages[models.RegisterEntryPage, models.RegisterEntry]:
         """List the guest register.
 
         The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
@@ -1948,7 +2741,9 @@ class AsyncFrontDesk(_Resource):
         - `from_`: The first date of arrival
         - `to`: The last date of arrival, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/register.csv", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/register.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     async def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
@@ -1961,7 +2756,9 @@ class AsyncFrontDesk(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/tape-chart", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.TapeChart)
 
     async def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -1971,10 +2768,14 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def check_in(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def check_in(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Check a guest in.
 
         Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
@@ -1982,7 +2783,14 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-in", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -1993,10 +2801,20 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def check_out(self, reservation_id: str, body: models.ReservationCheckOut | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def check_out(
+        self,
+        reservation_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Check a guest out.
 
         Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
@@ -2009,7 +2827,16 @@ class AsyncFrontDesk(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/check-out", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-out", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -2020,10 +2847,14 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def no_show(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def no_show(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mark a reservation as a no-show.
 
         For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
@@ -2031,10 +2862,19 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/no-show", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def send_keys(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> None:
+    async def send_keys(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> None:
         """Send a guest the keys.
 
         Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
@@ -2043,7 +2883,14 @@ class AsyncFrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/reservations/{}/send-keys", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/send-keys", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class AsyncGroups(_Resource):
@@ -2080,18 +2927,35 @@ class AsyncGroups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    async def release_parked(self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None) -> None:
+    async def release_parked(
+        self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None
+    ) -> None:
         """Release a parked row.
 
         Retries a parked row of a group's outbox, or drops it permanently.
 
         Scope: `cluster:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    async def recover(self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None) -> models.ClusterGroup:
+    async def recover(
+        self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None
+    ) -> models.ClusterGroup:
         """Recover a group from one replica.
 
         For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
@@ -2100,7 +2964,14 @@ class AsyncGroups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/recover", service, shard), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/recover", service, shard),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterGroup)
 
     async def unpin(self, service: str, shard: int, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
@@ -2110,14 +2981,28 @@ class AsyncGroups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/unpin", service, shard), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/unpin", service, shard),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterBalancing)
 
 
 class AsyncGuests(_Resource):
     """Operations on guests."""
 
-    def list(self, hotel_id: str, *, q: str | None = None, in_register: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.GuestItemPage, models.GuestItem]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        q: str | None = None,
+        in_register: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.GuestItemPage, models.GuestItem]:
         """List or find guests.
 
         Without `q`, all guests by name. A page of a search can be short and still have a next page.
@@ -2129,17 +3014,27 @@ class AsyncGuests(_Resource):
         - `updated_since`: Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or `in_register`
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/guests", hotel_id), query={"q": q, "in_register": in_register, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/guests", hotel_id),
+            query={"q": q, "in_register": in_register, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.GuestItemPage)
 
-    async def create(self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None) -> models.GuestRecord:
+    async def create(
+        self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None
+    ) -> models.GuestRecord:
         """Add a guest.
 
         For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/guests", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/guests", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.GuestRecord)
 
     async def get(self, hotel_id: str, guest_id: str) -> models.GuestRecord:
@@ -2152,17 +3047,29 @@ class AsyncGuests(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id)))
         return response.model(models.GuestRecord)
 
-    async def update(self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None) -> models.GuestRecord:
+    async def update(
+        self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None
+    ) -> models.GuestRecord:
         """Change a guest.
 
         The guest's reservations keep their own contact details, to which their mails are sent.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match)
+        )
         return response.model(models.GuestRecord)
 
-    async def merge(self, hotel_id: str, guest_id: str, body: models.GuestMerge, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.GuestRecord:
+    async def merge(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.GuestMerge,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestRecord:
         """Merge a duplicate into a guest.
 
         The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
@@ -2171,10 +3078,20 @@ class AsyncGuests(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/guests/{}/merge", hotel_id, guest_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/merge", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.GuestRecord)
 
-    def list_notes(self, hotel_id: str, guest_id: str, *, limit: int | None = None) -> AsyncPages[models.GuestNotePage, models.GuestNote]:
+    def list_notes(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.GuestNotePage, models.GuestNote]:
         """List the notes about a guest.
 
         The oldest first.
@@ -2186,14 +3103,30 @@ class AsyncGuests(_Resource):
         call = Call("GET", path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.GuestNotePage)
 
-    async def create_note(self, hotel_id: str, guest_id: str, body: models.NoteCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.GuestNote:
+    async def create_note(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestNote:
         """Add a note about a guest.
 
         Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.GuestNote)
 
     async def delete_note(self, hotel_id: str, guest_id: str, note_id: str, *, if_match: str | None = None) -> None:
@@ -2203,7 +3136,9 @@ class AsyncGuests(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match)
+        )
 
     async def get_note(self, hotel_id: str, guest_id: str, note_id: str) -> models.GuestNote:
         """Get a note about a guest.
@@ -2212,10 +3147,14 @@ class AsyncGuests(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id))
+        )
         return response.model(models.GuestNote)
 
-    def list_reservations(self, hotel_id: str, guest_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_reservations(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the reservations of a guest.
 
         Those that the guest has made or has a room in, the latest check-out first.
@@ -2231,7 +3170,9 @@ class AsyncGuests(_Resource):
 class AsyncHotels(_Resource):
     """Operations on hotels."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.HotelSummaryPage, models.HotelSummary]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.HotelSummaryPage, models.HotelSummary]:
         """List your hotels.
 
         Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked. Their settings are
@@ -2253,10 +3194,14 @@ class AsyncHotels(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/hotels"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Hotel)
 
-    async def import_all(self, body: Sequence[models.HotelCreate], *, idempotency_key: str | None = None) -> models.ImportResults:
+    async def import_all(
+        self, body: Sequence[models.HotelCreate], *, idempotency_key: str | None = None
+    ) -> models.ImportResults:
         """Import hotels.
 
         Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
@@ -2265,7 +3210,9 @@ class AsyncHotels(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/import"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/hotels/import"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ImportResults)
 
     async def get(self, hotel_id: str) -> models.Hotel:
@@ -2278,7 +3225,9 @@ class AsyncHotels(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}", hotel_id)))
         return response.model(models.Hotel)
 
-    async def update(self, hotel_id: str, body: models.HotelUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.Hotel:
+    async def update(
+        self, hotel_id: str, body: models.HotelUpdate, *, dry_run: bool | None = None, if_match: str | None = None
+    ) -> models.Hotel:
         """Change a hotel.
 
         Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
@@ -2288,7 +3237,9 @@ class AsyncHotels(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match)
+        )
         return response.model(models.Hotel)
 
     async def close_lost_period(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
@@ -2299,7 +3250,11 @@ class AsyncHotels(_Resource):
 
         Scope: `hotel:write` or `billing:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/lost-period/close", hotel_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/lost-period/close", hotel_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
 
     async def report_missing_data(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
         """Report missing data.
@@ -2309,9 +3264,15 @@ class AsyncHotels(_Resource):
 
         Scope: `hotel:write` or `billing:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/lost-period/report", hotel_id), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/lost-period/report", hotel_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
 
-    async def review_surge(self, hotel_id: str, body: models.SurgeReview, *, idempotency_key: str | None = None) -> None:
+    async def review_surge(
+        self, hotel_id: str, body: models.SurgeReview, *, idempotency_key: str | None = None
+    ) -> None:
         """Review a surge of reservations.
 
         Cancels or keeps reservations from the night audit's `surge_reservation_ids`. A cancellation has no fee, its guest is notified, and
@@ -2319,7 +3280,14 @@ class AsyncHotels(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/surge/review", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/surge/review", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def get_tax_change(self, hotel_id: str) -> models.TaxChange:
         """Get the progress of a change of taxes.
@@ -2344,10 +3312,14 @@ class AsyncHousekeeping(_Resource):
 
         - `date`: The date on which the night begins
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/head-counts", hotel_id), query={"date": date}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/head-counts", hotel_id), query={"date": date})
+        )
         return response.model(models.HeadCounts)
 
-    def list_room_faults(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.RoomFaultPage, models.RoomFault]:
+    def list_room_faults(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.RoomFaultPage, models.RoomFault]:
         """List the faults of rooms.
 
         Those that are open, by the number of their room.
@@ -2359,14 +3331,23 @@ class AsyncHousekeeping(_Resource):
         call = Call("GET", path("/v1/hotels/{}/room-faults", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.RoomFaultPage)
 
-    async def close_room_fault(self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None) -> None:
+    async def close_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
         """Close a fault of a room.
 
         Without `desk:write`, only your own can be closed. Repeating it changes nothing.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/close-fault", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/close-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def get_minibar(self, hotel_id: str, room_id: str) -> models.Minibar:
         """Get the minibar of a room.
@@ -2378,40 +3359,82 @@ class AsyncHousekeeping(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/minibar", hotel_id, room_id)))
         return response.model(models.Minibar)
 
-    async def reverse_minibar_line(self, hotel_id: str, room_id: str, line_number: int, body: models.MinibarReversal, *, idempotency_key: str | None = None) -> models.Minibar:
+    async def reverse_minibar_line(
+        self,
+        hotel_id: str,
+        room_id: str,
+        line_number: int,
+        body: models.MinibarReversal,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.Minibar:
         """Reverse an article of a minibar.
 
         409 `not-reversible` unless its line is `reversible`. The front desk corrects others with `reverseFolioLine`.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/minibar/lines/{}/reverse", hotel_id, room_id, line_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/lines/{}/reverse", hotel_id, room_id, line_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Minibar)
 
-    async def post_minibar(self, hotel_id: str, room_id: str, body: models.MinibarPosting, *, idempotency_key: str | None = None) -> models.Minibar:
+    async def post_minibar(
+        self, hotel_id: str, room_id: str, body: models.MinibarPosting, *, idempotency_key: str | None = None
+    ) -> models.Minibar:
         """Post articles of a minibar.
 
         Charges them to a stay at their listed prices, all or none. Send an `Idempotency-Key`, so that a retry does not charge twice.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/minibar/post", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/post", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Minibar)
 
-    async def report_room_fault(self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None) -> None:
+    async def report_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
         """Report a fault of a room.
 
         The front desk sees it among its tasks. The room stays on sale, and has at most 10 faults. Repeating it changes nothing.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/report-fault", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/report-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class AsyncInvoices(_Resource):
     """Operations on invoices."""
 
-    def list(self, hotel_id: str, *, only_open: bool | None = None, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.InvoicePage, models.Invoice]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        only_open: bool | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.InvoicePage, models.Invoice]:
         """List the invoices of a hotel.
 
         With their credit notes, the newest first; with `updated_since`, the latest change first.
@@ -2424,10 +3447,16 @@ class AsyncInvoices(_Resource):
         - `updated_since`: Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/invoices", hotel_id), query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/invoices", hotel_id),
+            query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.InvoicePage)
 
-    def list_uninvoiced_reservations(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_uninvoiced_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List reservations without an invoice.
 
         Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
@@ -2452,7 +3481,9 @@ class AsyncInvoices(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
         return response.model(models.Invoice)
 
-    async def cancel(self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Invoice:
+    async def cancel(
+        self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Invoice:
         """Cancel an invoice with a credit note.
 
         Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
@@ -2460,7 +3491,14 @@ class AsyncInvoices(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/invoices/{}/credit-note", invoice_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/invoices/{}/credit-note", invoice_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
     async def get_document(self, invoice_id: str) -> bytes:
@@ -2483,7 +3521,9 @@ class AsyncInvoices(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
         return response.text
 
-    def list_for_reservation(self, reservation_id: str, *, limit: int | None = None) -> AsyncPages[models.InvoicePage, models.Invoice]:
+    def list_for_reservation(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.InvoicePage, models.Invoice]:
         """List the invoices of a reservation.
 
         With their credit notes, in the order of their issue.
@@ -2495,7 +3535,14 @@ class AsyncInvoices(_Resource):
         call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.InvoicePage)
 
-    async def create(self, reservation_id: str, body: models.InvoiceCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Invoice:
+    async def create(
+        self,
+        reservation_id: str,
+        body: models.InvoiceCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Invoice:
         """Issue an invoice.
 
         It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
@@ -2504,7 +3551,15 @@ class AsyncInvoices(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/invoices", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/invoices", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
     async def get_uninvoiced_charges(self, reservation_id: str) -> models.UninvoicedCharges:
@@ -2515,14 +3570,18 @@ class AsyncInvoices(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/uninvoiced-charges", reservation_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/uninvoiced-charges", reservation_id))
+        )
         return response.model(models.UninvoicedCharges)
 
 
 class AsyncMoves(_Resource):
     """Operations on moves."""
 
-    def list(self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.ReplicaMovePage, models.ReplicaMove]:
+    def list(
+        self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.ReplicaMovePage, models.ReplicaMove]:
         """List moves.
 
         Newest first; old moves that have ended are dropped. A single node has none.
@@ -2533,7 +3592,9 @@ class AsyncMoves(_Resource):
         - `updated_since`: Only if their phase changed at or after this instant.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.ReplicaMovePage)
 
     async def create(self, body: models.ReplicaMoveCreate, *, idempotency_key: str | None = None) -> models.ReplicaMove:
@@ -2544,7 +3605,9 @@ class AsyncMoves(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ReplicaMove)
 
     async def get(self, move_id: str) -> models.ReplicaMove:
@@ -2564,7 +3627,9 @@ class AsyncMoves(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ReplicaMove)
 
 
@@ -2593,7 +3658,14 @@ class AsyncNodes(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/cluster/nodes/{}", node)))
         return response.model(models.ClusterNode)
 
-    async def decommission(self, node: str, body: models.NodeDrain | None = None, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.NodeDrainResult:
+    async def decommission(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
         """Remove a node permanently.
 
         Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
@@ -2603,10 +3675,25 @@ class AsyncNodes(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/decommission", node), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/decommission", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.NodeDrainResult)
 
-    async def drain(self, node: str, body: models.NodeDrain | None = None, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.NodeDrainResult:
+    async def drain(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
         """Drain a node.
 
         Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
@@ -2617,7 +3704,15 @@ class AsyncNodes(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/drain", node), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/drain", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.NodeDrainResult)
 
     async def kill(self, node: str, *, idempotency_key: str | None = None) -> None:
@@ -2628,7 +3723,9 @@ class AsyncNodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key())
+        )
 
     async def start(self, node: str, *, idempotency_key: str | None = None) -> None:
         """Start a node that was killed.
@@ -2637,7 +3734,9 @@ class AsyncNodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key())
+        )
 
     async def uncordon(self, node: str, *, idempotency_key: str | None = None) -> models.ClusterNode:
         """Let a node take replicas again.
@@ -2646,14 +3745,35 @@ class AsyncNodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterNode)
 
 
 class AsyncOffers(_Resource):
     """Operations on offers."""
 
-    def list(self, hotel_id: str, *, check_in: date, check_out: date, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None, reservation_id: str | None = None, stay_id: str | None = None, promo_code: str | None = None, extras: str | None = None, override_restrictions: bool | None = None, include_sold_out: bool | None = None, block_id: str | None = None, company_id: str | None = None, limit: int | None = None) -> AsyncPages[models.OfferPage, models.Offer]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        check_in: date,
+        check_out: date,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+        reservation_id: str | None = None,
+        stay_id: str | None = None,
+        promo_code: str | None = None,
+        extras: str | None = None,
+        override_restrictions: bool | None = None,
+        include_sold_out: bool | None = None,
+        block_id: str | None = None,
+        company_id: str | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
         One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
@@ -2676,10 +3796,40 @@ class AsyncOffers(_Resource):
         - `company_id`: For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/offers", hotel_id), query={"check_in": check_in, "check_out": check_out, "guests": guests, "adults": adults, "children": children, "rooms": rooms, "reservation_id": reservation_id, "stay_id": stay_id, "promo_code": promo_code, "extras": extras, "override_restrictions": override_restrictions, "include_sold_out": include_sold_out, "block_id": block_id, "company_id": company_id, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/offers", hotel_id),
+            query={
+                "check_in": check_in,
+                "check_out": check_out,
+                "guests": guests,
+                "adults": adults,
+                "children": children,
+                "rooms": rooms,
+                "reservation_id": reservation_id,
+                "stay_id": stay_id,
+                "promo_code": promo_code,
+                "extras": extras,
+                "override_restrictions": override_restrictions,
+                "include_sold_out": include_sold_out,
+                "block_id": block_id,
+                "company_id": company_id,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.OfferPage)
 
-    def list_night_prices(self, hotel_id: str, *, from_: date, to: date, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None) -> AsyncPages[models.HotelNightPage, models.HotelNight]:
+    def list_night_prices(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+    ) -> AsyncPages[models.HotelNightPage, models.HotelNight]:
         """List the lowest prices of a hotel by night.
 
         One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because all of them are
@@ -2692,7 +3842,11 @@ class AsyncOffers(_Resource):
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         - `rooms`: The number of rooms, all of one room type.
         """
-        call = Call("GET", path("/v1/hotels/{}/prices", hotel_id), query={"from": from_, "to": to, "guests": guests, "adults": adults, "children": children, "rooms": rooms})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/prices", hotel_id),
+            query={"from": from_, "to": to, "guests": guests, "adults": adults, "children": children, "rooms": rooms},
+        )
         return AsyncPages(self._transport, call, models.HotelNightPage)
 
 
@@ -2714,7 +3868,20 @@ class AsyncPaymentSettings(_Resource):
 class AsyncPayments(_Resource):
     """Operations on payments."""
 
-    def list(self, *, reservation_id: str | None = None, hotel_id: str | None = None, status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"] | str | None = None, needs_attention: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.PaymentPage, models.Payment]:
+    def list(
+        self,
+        *,
+        reservation_id: str | None = None,
+        hotel_id: str | None = None,
+        status: Literal[
+            "processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"
+        ]
+        | str
+        | None = None,
+        needs_attention: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.PaymentPage, models.Payment]:
         """List payments.
 
         Newest first: your own, those of your hotels, or all for an administrator.
@@ -2728,7 +3895,18 @@ class AsyncPayments(_Resource):
         - `updated_since`: Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/payments"), query={"reservation_id": reservation_id, "hotel_id": hotel_id, "status": status, "needs_attention": needs_attention, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/payments"),
+            query={
+                "reservation_id": reservation_id,
+                "hotel_id": hotel_id,
+                "status": status,
+                "needs_attention": needs_attention,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.PaymentPage)
 
     async def create(self, body: models.PaymentCreate, *, idempotency_key: str | None = None) -> models.Payment:
@@ -2754,7 +3932,9 @@ class AsyncPayments(_Resource):
 
         Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/payments"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Payment)
 
     async def get(self, payment_id: str) -> models.Payment:
@@ -2767,7 +3947,9 @@ class AsyncPayments(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/payments/{}", payment_id)))
         return response.model(models.Payment)
 
-    async def cancel(self, payment_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    async def cancel(
+        self, payment_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Payment:
         """Cancel an open payment.
 
         Abandons a payment that is `processing` or `requires_action`, so that another card can be used at once. Waits up to nine
@@ -2777,10 +3959,24 @@ class AsyncPayments(_Resource):
 
         Scope: `payments:write`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/cancel", payment_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/cancel", payment_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    async def decide_dispute(self, payment_id: str, body: models.DisputeDecision, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    async def decide_dispute(
+        self,
+        payment_id: str,
+        body: models.DisputeDecision,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Decide an imported dispute.
 
         For staff of the hotel and administrators. The bank does not report to this server about a payment that was imported, so
@@ -2789,10 +3985,25 @@ class AsyncPayments(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/decide-dispute", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/decide-dispute", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    async def move_credit(self, payment_id: str, body: models.CreditMove, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    async def move_credit(
+        self,
+        payment_id: str,
+        body: models.CreditMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Move credit to another reservation.
 
         For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method `moved_credit`, or
@@ -2801,7 +4012,15 @@ class AsyncPayments(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/move-credit", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/move-credit", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
     async def get_receipt(self, payment_id: str) -> bytes:
@@ -2815,7 +4034,14 @@ class AsyncPayments(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/payments/{}/receipt.pdf", payment_id)))
         return response.content
 
-    async def void_payment(self, payment_id: str, body: models.PaymentVoid, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    async def void_payment(
+        self,
+        payment_id: str,
+        body: models.PaymentVoid,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Void a payment.
 
         For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
@@ -2824,10 +4050,25 @@ class AsyncPayments(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/void", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/void", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    async def charge_saved_card(self, reservation_id: str, body: models.SavedCardCharge | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def charge_saved_card(
+        self,
+        reservation_id: str,
+        body: models.SavedCardCharge | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Charge the saved card.
 
         After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
@@ -2839,10 +4080,25 @@ class AsyncPayments(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/charge", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/charge", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def send_link(self, reservation_id: str, body: models.PaymentLinkCreate | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def send_link(
+        self,
+        reservation_id: str,
+        body: models.PaymentLinkCreate | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Mail the guest a payment link.
 
         At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
@@ -2850,7 +4106,15 @@ class AsyncPayments(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/payment-link", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/payment-link", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -2869,7 +4133,9 @@ class AsyncPhotos(_Resource):
         call = Call("GET", path("/v1/hotels/{}/photos", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.HotelPhotoPage)
 
-    async def create(self, hotel_id: str, body: models.HotelPhotoCreate, *, idempotency_key: str | None = None) -> models.HotelPhoto:
+    async def create(
+        self, hotel_id: str, body: models.HotelPhotoCreate, *, idempotency_key: str | None = None
+    ) -> models.HotelPhoto:
         """Add a photo to a hotel.
 
         It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel has at
@@ -2877,7 +4143,11 @@ class AsyncPhotos(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/photos", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/photos", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.HotelPhoto)
 
     async def delete(self, hotel_id: str, photo_id: str, *, if_match: str | None = None) -> None:
@@ -2887,7 +4157,9 @@ class AsyncPhotos(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), if_match=if_match)
+        )
 
     async def get(self, hotel_id: str, photo_id: str) -> models.HotelPhoto:
         """Get a photo.
@@ -2899,21 +4171,27 @@ class AsyncPhotos(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id)))
         return response.model(models.HotelPhoto)
 
-    async def update(self, hotel_id: str, photo_id: str, body: models.HotelPhotoUpdate, *, if_match: str | None = None) -> models.HotelPhoto:
+    async def update(
+        self, hotel_id: str, photo_id: str, body: models.HotelPhotoUpdate, *, if_match: str | None = None
+    ) -> models.HotelPhoto:
         """Change a photo.
 
         Its description, its room type, or its place among the photos of the hotel.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match)
+        )
         return response.model(models.HotelPhoto)
 
 
 class AsyncPrivacy(_Resource):
     """Operations on privacy."""
 
-    async def erase_personal_data(self, body: models.PrivacyRequest, *, idempotency_key: str | None = None) -> models.PrivacyErasure:
+    async def erase_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyErasure:
         """Erase a person's data.
 
         Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews. This cannot be
@@ -2922,10 +4200,14 @@ class AsyncPrivacy(_Resource):
 
         Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/privacy/erasures"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/privacy/erasures"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyErasure)
 
-    async def export_personal_data(self, body: models.PrivacyRequest, *, idempotency_key: str | None = None) -> models.PrivacyExport:
+    async def export_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyExport:
         """Export a person's data.
 
         Managers get the person's guest records and reservations at their hotels, with payments and reviews. Administrators get those
@@ -2934,7 +4216,9 @@ class AsyncPrivacy(_Resource):
 
         Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/privacy/exports"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/privacy/exports"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyExport)
 
 
@@ -2953,14 +4237,24 @@ class AsyncPromotionCodes(_Resource):
         call = Call("GET", path("/v1/hotels/{}/promotion-codes", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.PromotionPage)
 
-    async def create(self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Promotion:
+    async def create(
+        self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Promotion:
         """Add a promotion code.
 
         The code must be new, and is its id. A hotel has at most 100.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/promotion-codes", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/promotion-codes", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Promotion)
 
     async def delete(self, hotel_id: str, promo_code: str, *, if_match: str | None = None) -> None:
@@ -2970,7 +4264,9 @@ class AsyncPromotionCodes(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match))
+        await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match)
+        )
 
     async def get(self, hotel_id: str, promo_code: str) -> models.Promotion:
         """Get a promotion code.
@@ -2979,24 +4275,32 @@ class AsyncPromotionCodes(_Resource):
 
         Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code))
+        )
         return response.model(models.Promotion)
 
-    async def update(self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None) -> models.Promotion:
+    async def update(
+        self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None
+    ) -> models.Promotion:
         """Change a promotion code.
 
         To replace `percent` by `amount`, or the other way round, set the old one to null.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), body=body, if_match=if_match)
+        )
         return response.model(models.Promotion)
 
 
 class AsyncRatePlans(_Resource):
     """Operations on rate plans."""
 
-    def list(self, hotel_id: str, room_type_id: str, *, limit: int | None = None) -> AsyncPages[models.HotelRatePlanPage, models.HotelRatePlan]:
+    def list(
+        self, hotel_id: str, room_type_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.HotelRatePlanPage, models.HotelRatePlan]:
         """List the rate plans of a room type.
 
         Including those that are off sale.
@@ -3005,17 +4309,35 @@ class AsyncRatePlans(_Resource):
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit}
+        )
         return AsyncPages(self._transport, call, models.HotelRatePlanPage)
 
-    async def create(self, hotel_id: str, room_type_id: str, body: models.HotelRatePlanCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.HotelRatePlan:
+    async def create(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.HotelRatePlanCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRatePlan:
         """Add a rate plan.
 
         Its name must differ from those of the other rate plans of the room type that are on sale.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.HotelRatePlan)
 
     async def delete(self, hotel_id: str, room_type_id: str, rate_plan_id: str, *, if_match: str | None = None) -> None:
@@ -3025,7 +4347,13 @@ class AsyncRatePlans(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id), if_match=if_match))
+        await self._transport.send(
+            Call(
+                "DELETE",
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                if_match=if_match,
+            )
+        )
 
     async def get(self, hotel_id: str, room_type_id: str, rate_plan_id: str) -> models.HotelRatePlan:
         """Get a rate plan.
@@ -3034,10 +4362,21 @@ class AsyncRatePlans(_Resource):
 
         Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
+        )
         return response.model(models.HotelRatePlan)
 
-    async def update(self, hotel_id: str, room_type_id: str, rate_plan_id: str, body: models.HotelRatePlanUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.HotelRatePlan:
+    async def update(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        rate_plan_id: str,
+        body: models.HotelRatePlanUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.HotelRatePlan:
         """Change a rate plan.
 
         It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
@@ -3046,14 +4385,24 @@ class AsyncRatePlans(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the rate plan as it would be
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.HotelRatePlan)
 
 
 class AsyncRefunds(_Resource):
     """Operations on refunds."""
 
-    def list_receipts(self, payment_id: str, *, limit: int | None = None) -> AsyncPages[models.RefundReceiptPage, models.RefundReceipt]:
+    def list_receipts(
+        self, payment_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.RefundReceiptPage, models.RefundReceipt]:
         """List the refund receipts of a payment.
 
         A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
@@ -3073,10 +4422,19 @@ class AsyncRefunds(_Resource):
 
         Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/payments/{}/refund-receipts/{}/refund-receipt.pdf", payment_id, number)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/payments/{}/refund-receipts/{}/refund-receipt.pdf", payment_id, number))
+        )
         return response.content
 
-    async def create(self, payment_id: str, body: models.RefundCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Refund:
+    async def create(
+        self,
+        payment_id: str,
+        body: models.RefundCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Refund:
         """Refund a payment.
 
         For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
@@ -3085,10 +4443,20 @@ class AsyncRefunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/refunds", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Refund)
 
-    async def retry(self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Refund:
+    async def retry(
+        self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Refund:
         """Retry a refund that failed.
 
         For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
@@ -3097,10 +4465,25 @@ class AsyncRefunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Refund)
 
-    async def settle(self, payment_id: str, refund_id: str, body: models.RefundSettle, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    async def settle(
+        self,
+        payment_id: str,
+        refund_id: str,
+        body: models.RefundSettle,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Settle a refund that failed.
 
         For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
@@ -3108,14 +4491,24 @@ class AsyncRefunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
 
 class AsyncReports(_Resource):
     """Operations on reports."""
 
-    def get_performance(self, hotel_id: str, *, from_: date, to: date) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
+    def get_performance(
+        self, hotel_id: str, *, from_: date, to: date
+    ) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
         """Get occupancy and revenue by day.
 
         At most 732 days, past or future, on one page.
@@ -3138,7 +4531,9 @@ class AsyncReports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/reports/performance.csv", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/performance.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     async def get_receivables(self, hotel_id: str) -> models.ReceivablesReport:
@@ -3163,10 +4558,20 @@ class AsyncReports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/summary", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.ReportSummary)
 
-    async def get_summary_csv(self, hotel_id: str, *, from_: date, to: date, table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"] | None = None) -> str:
+    async def get_summary_csv(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"]
+        | None = None,
+    ) -> str:
         """Get the sums of a period as CSV.
 
         One table of the summary report.
@@ -3177,7 +4582,13 @@ class AsyncReports(_Resource):
         - `to`: The last night, included
         - `table`: The table. The default is `overview`
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary.csv", hotel_id), query={"from": from_, "to": to, "table": table}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/reports/summary.csv", hotel_id),
+                query={"from": from_, "to": to, "table": table},
+            )
+        )
         return response.text
 
     async def get_document(self, hotel_id: str, *, from_: date, to: date) -> bytes:
@@ -3190,14 +4601,23 @@ class AsyncReports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to})
+        )
         return response.content
 
 
 class AsyncReservationMessages(_Resource):
     """Operations on reservation messages."""
 
-    async def create(self, reservation_id: str, body: models.ReservationMessageCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ReservationMessage:
+    async def create(
+        self,
+        reservation_id: str,
+        body: models.ReservationMessageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationMessage:
         """Write to a guest.
 
         Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the reservation lists it
@@ -3206,7 +4626,15 @@ class AsyncReservationMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/messages", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/messages", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationMessage)
 
     async def get(self, reservation_id: str, message_id: str) -> models.ReservationMessage:
@@ -3216,14 +4644,18 @@ class AsyncReservationMessages(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/messages/{}", reservation_id, message_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/messages/{}", reservation_id, message_id))
+        )
         return response.model(models.ReservationMessage)
 
 
 class AsyncReservationNotes(_Resource):
     """Operations on reservation notes."""
 
-    def list(self, reservation_id: str, *, limit: int | None = None) -> AsyncPages[models.ReservationNotePage, models.ReservationNote]:
+    def list(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationNotePage, models.ReservationNote]:
         """List the notes of a reservation.
 
         For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
@@ -3235,14 +4667,29 @@ class AsyncReservationNotes(_Resource):
         call = Call("GET", path("/v1/reservations/{}/notes", reservation_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationNotePage)
 
-    async def create(self, reservation_id: str, body: models.NoteCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ReservationNote:
+    async def create(
+        self,
+        reservation_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationNote:
         """Add a note to a reservation.
 
         For colleagues: guests do not see it. A reservation has at most 100 notes.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/notes", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/notes", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationNote)
 
     async def get(self, reservation_id: str, note_id: str) -> models.ReservationNote:
@@ -3252,14 +4699,31 @@ class AsyncReservationNotes(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/notes/{}", reservation_id, note_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/notes/{}", reservation_id, note_id))
+        )
         return response.model(models.ReservationNote)
 
 
 class AsyncReservations(_Resource):
     """Operations on reservations."""
 
-    def list_for_hotel(self, hotel_id: str, *, date_type: Literal["arrival", "stay", "booking"] | None = None, from_: date | None = None, to: date | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, source: str | None = None, company_id: str | None = None, block_id: str | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_for_hotel(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the reservations of a hotel.
 
         All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
@@ -3276,10 +4740,26 @@ class AsyncReservations(_Resource):
         - `updated_since`: Only if changed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/reservations", hotel_id), query={"date_type": date_type, "from": from_, "to": to, "status": status, "source": source, "company_id": company_id, "block_id": block_id, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/reservations", hotel_id),
+            query={
+                "date_type": date_type,
+                "from": from_,
+                "to": to,
+                "status": status,
+                "source": source,
+                "company_id": company_id,
+                "block_id": block_id,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    async def book_for_guest(self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
+    async def book_for_guest(
+        self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Book for a guest.
 
         For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
@@ -3291,10 +4771,30 @@ class AsyncReservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/reservations", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/reservations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def get_csv_for_hotel(self, hotel_id: str, *, date_type: Literal["arrival", "stay", "booking"] | None = None, from_: date | None = None, to: date | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, source: str | None = None, company_id: str | None = None, block_id: str | None = None) -> str:
+    async def get_csv_for_hotel(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+    ) -> str:
         """Get the reservations of a hotel as CSV.
 
         One file with all items of `listHotelReservations`, and a row for each.
@@ -3309,10 +4809,31 @@ class AsyncReservations(_Resource):
         - `company_id`: Only of this company
         - `block_id`: Only pick-ups of this block
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/reservations.csv", hotel_id), query={"date_type": date_type, "from": from_, "to": to, "status": status, "source": source, "company_id": company_id, "block_id": block_id}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/reservations.csv", hotel_id),
+                query={
+                    "date_type": date_type,
+                    "from": from_,
+                    "to": to,
+                    "status": status,
+                    "source": source,
+                    "company_id": company_id,
+                    "block_id": block_id,
+                },
+            )
+        )
         return response.text
 
-    async def import_all(self, hotel_id: str, body: models.ReservationImport, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ReservationImportResult:
+    async def import_all(
+        self,
+        hotel_id: str,
+        body: models.ReservationImport,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationImportResult:
         """Import reservations.
 
         For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
@@ -3328,10 +4849,30 @@ class AsyncReservations(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the import would have
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/reservations/import", hotel_id), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/reservations/import", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationImportResult)
 
-    def list(self, *, hotel_id: str | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, check_in_from: date | None = None, check_in_to: date | None = None, reference: str | None = None, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list(
+        self,
+        *,
+        hotel_id: str | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        check_in_from: date | None = None,
+        check_in_to: date | None = None,
+        reference: str | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List reservations.
 
         Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
@@ -3347,7 +4888,19 @@ class AsyncReservations(_Resource):
         - `updated_since`: Only if changed at or after this instant. The list is then in the order of the last changes: with `hotel_id` the latest comes last, and without it first. Your own list with a `reference` keeps its order
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/reservations"), query={"hotel_id": hotel_id, "status": status, "check_in_from": check_in_from, "check_in_to": check_in_to, "reference": reference, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/reservations"),
+            query={
+                "hotel_id": hotel_id,
+                "status": status,
+                "check_in_from": check_in_from,
+                "check_in_to": check_in_to,
+                "reference": reference,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.ReservationPage)
 
     async def create(self, body: models.ReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
@@ -3361,7 +4914,9 @@ class AsyncReservations(_Resource):
 
         Scope: `reservations:write`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/reservations"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Reservation)
 
     async def find(self, body: models.ReservationFind, *, idempotency_key: str | None = None) -> None:
@@ -3370,7 +4925,9 @@ class AsyncReservations(_Resource):
         If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a minute. The
         response is the same if there is none. 422 if the number has a typing error.
         """
-        await self._transport.send(Call("POST", path("/v1/reservations/find"), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/reservations/find"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     async def get(self, reservation_id: str, *, key: str | None = None) -> models.Reservation:
         """Get a reservation.
@@ -3381,17 +4938,23 @@ class AsyncReservations(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}", reservation_id), query={"key": key}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}", reservation_id), query={"key": key})
+        )
         return response.model(models.Reservation)
 
-    async def update(self, reservation_id: str, body: models.ReservationUpdate, *, if_match: str | None = None) -> models.Reservation:
+    async def update(
+        self, reservation_id: str, body: models.ReservationUpdate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Change guest details or special requests.
 
         A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/reservations/{}", reservation_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/reservations/{}", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
     async def get_calendar(self, reservation_id: str, *, key: str | None = None) -> str:
@@ -3403,10 +4966,19 @@ class AsyncReservations(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/calendar.ics", reservation_id), query={"key": key}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/calendar.ics", reservation_id), query={"key": key})
+        )
         return response.text
 
-    async def cancel(self, reservation_id: str, body: models.ReservationCancel | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def cancel(
+        self,
+        reservation_id: str,
+        body: models.ReservationCancel | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Cancel a reservation.
 
         A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
@@ -3417,7 +4989,15 @@ class AsyncReservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/cancel", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/cancel", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def withdraw_change(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -3427,10 +5007,20 @@ class AsyncReservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/change", reservation_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/change", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def change(self, reservation_id: str, body: models.ReservationChange, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def change(
+        self,
+        reservation_id: str,
+        body: models.ReservationChange,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Change the stay.
 
         To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
@@ -3446,10 +5036,26 @@ class AsyncReservations(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the cost of the change
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/change", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/change", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def confirm(self, reservation_id: str, body: models.ReservationConfirm | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def confirm(
+        self,
+        reservation_id: str,
+        body: models.ReservationConfirm | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Confirm a reservation without a payment.
 
         For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
@@ -3461,7 +5067,15 @@ class AsyncReservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/confirm", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/confirm", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def get_confirmation(self, reservation_id: str, *, key: str | None = None) -> bytes:
@@ -3474,20 +5088,44 @@ class AsyncReservations(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key}))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key})
+        )
         return response.content
 
-    async def extend_deposit(self, reservation_id: str, body: models.DepositExtend, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def extend_deposit(
+        self,
+        reservation_id: str,
+        body: models.DepositExtend,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Extend the time to pay a deposit.
 
         Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/extend-deposit", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/extend-deposit", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def extend_option(self, reservation_id: str, body: models.OptionExtend, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def extend_option(
+        self,
+        reservation_id: str,
+        body: models.OptionExtend,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Extend an option.
 
         Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
@@ -3495,10 +5133,20 @@ class AsyncReservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/extend-option", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/extend-option", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def list_history(self, reservation_id: str, *, limit: int | None = None) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
+    def list_history(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
         For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
@@ -3520,7 +5168,9 @@ class AsyncReservations(_Resource):
         """
         await self._transport.send(Call("DELETE", path("/v1/reservations/{}/links", reservation_id), if_match=if_match))
 
-    async def send_link(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def send_link(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mail the guest a new link.
 
         Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For the
@@ -3528,10 +5178,24 @@ class AsyncReservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/links", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/links", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def reinstate(self, reservation_id: str, body: models.CorrectionReason | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def reinstate(
+        self,
+        reservation_id: str,
+        body: models.CorrectionReason | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Reinstate a cancelled reservation.
 
         It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
@@ -3542,7 +5206,15 @@ class AsyncReservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/reinstate", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/reinstate", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -3570,7 +5242,9 @@ class AsyncReviews(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/reservations/{}/review", reservation_id)))
         return response.model(models.Review)
 
-    async def set_for_reservation(self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None) -> None:
+    async def set_for_reservation(
+        self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None
+    ) -> None:
         """Review a stay.
 
         Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
@@ -3578,7 +5252,9 @@ class AsyncReviews(_Resource):
 
         Scope: `reservations:write`.
         """
-        await self._transport.send(Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match))
+        await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)
+        )
 
     def list_pending(self, *, limit: int | None = None) -> AsyncPages[models.ReviewPage, models.Review]:
         """List the reviews that wait for a decision.
@@ -3619,24 +5295,37 @@ class AsyncReviews(_Resource):
 
         Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reviews/{}/publish", review_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/reviews/{}/publish", review_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Review)
 
-    async def reject(self, review_id: str, body: models.ReviewReject, *, idempotency_key: str | None = None) -> models.Review:
+    async def reject(
+        self, review_id: str, body: models.ReviewReject, *, idempotency_key: str | None = None
+    ) -> models.Review:
         """Reject a review.
 
         It is not shown, also if it was published before. For operators and staff of all hotels.
 
         Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reviews/{}/reject", review_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reviews/{}/reject", review_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Review)
 
 
 class AsyncRoomTypes(_Resource):
     """Operations on room types."""
 
-    def list(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.HotelRoomTypePage, models.HotelRoomType]:
+    def list(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.HotelRoomTypePage, models.HotelRoomType]:
         """List the room types.
 
         Including those that are off sale.
@@ -3648,14 +5337,29 @@ class AsyncRoomTypes(_Resource):
         call = Call("GET", path("/v1/hotels/{}/room-types", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.HotelRoomTypePage)
 
-    async def create(self, hotel_id: str, body: models.HotelRoomTypeCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.HotelRoomType:
+    async def create(
+        self,
+        hotel_id: str,
+        body: models.HotelRoomTypeCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRoomType:
         """Add a room type.
 
         With its rate plans. The `ETag` is the version of the hotel.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/room-types", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.HotelRoomType)
 
     async def get(self, hotel_id: str, room_type_id: str) -> models.HotelRoomType:
@@ -3668,21 +5372,27 @@ class AsyncRoomTypes(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id)))
         return response.model(models.HotelRoomType)
 
-    async def update(self, hotel_id: str, room_type_id: str, body: models.HotelRoomTypeUpdate, *, if_match: str | None = None) -> models.HotelRoomType:
+    async def update(
+        self, hotel_id: str, room_type_id: str, body: models.HotelRoomTypeUpdate, *, if_match: str | None = None
+    ) -> models.HotelRoomType:
         """Change a room type.
 
         A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match)
+        )
         return response.model(models.HotelRoomType)
 
 
 class AsyncRooms(_Resource):
     """Operations on rooms."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.RoomPage, models.Room]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.RoomPage, models.Room]:
         """List the rooms.
 
         By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
@@ -3693,17 +5403,23 @@ class AsyncRooms(_Resource):
         - `updated_since`: Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.RoomPage)
 
-    async def create(self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None) -> models.Room:
+    async def create(
+        self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None
+    ) -> models.Room:
         """Add a room.
 
         Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/hotels/{}/rooms", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Room)
 
     async def delete(self, hotel_id: str, room_id: str, *, if_match: str | None = None) -> None:
@@ -3725,14 +5441,18 @@ class AsyncRooms(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id)))
         return response.model(models.Room)
 
-    async def update(self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None) -> models.Room:
+    async def update(
+        self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
+    ) -> models.Room:
         """Change a room.
 
         Its type can change under the same conditions under which it can be removed.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match)
+        )
         return response.model(models.Room)
 
     async def get_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
@@ -3742,20 +5462,32 @@ class AsyncRooms(_Resource):
 
         Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id))
+        )
         return response.model(models.RoomCalendarLink)
 
-    async def replace_calendar_link(self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None) -> models.RoomCalendarLink:
+    async def replace_calendar_link(
+        self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None
+    ) -> models.RoomCalendarLink:
         """Replace the address of a room's calendar feed.
 
         The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.RoomCalendarLink)
 
-    async def get_calendar(self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None) -> str:
+    async def get_calendar(
+        self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None
+    ) -> str:
         """Get a room's calendar feed.
 
         iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or closed by another portal, or
@@ -3764,20 +5496,38 @@ class AsyncRooms(_Resource):
         - `key`: The secret in the address of the feed
         - `feed_id`: The feed of the portal that reads it, as in that feed's `calendar_url`
         """
-        response = await self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/calendar.ics", hotel_id, room_id), query={"key": key, "feed_id": feed_id}))
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/rooms/{}/calendar.ics", hotel_id, room_id),
+                query={"key": key, "feed_id": feed_id},
+            )
+        )
         return response.text
 
-    async def set_condition(self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None) -> models.Room:
+    async def set_condition(
+        self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None
+    ) -> models.Room:
         """Set the condition of a room.
 
         For housekeepers, receptionists and managers.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/hotels/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match)
+        )
         return response.model(models.Room)
 
-    async def create_outage(self, hotel_id: str, room_id: str, body: models.RoomOutageCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Room:
+    async def create_outage(
+        self,
+        hotel_id: str,
+        room_id: str,
+        body: models.RoomOutageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Room:
         """Take a room out of order.
 
         Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
@@ -3786,24 +5536,38 @@ class AsyncRooms(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/outages", hotel_id, room_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/outages", hotel_id, room_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Room)
 
-    async def end_outage(self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None) -> models.Room:
+    async def end_outage(
+        self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None
+    ) -> models.Room:
         """Return a room to service.
 
         Nights that are over stay out of order. Repeating it changes nothing.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/hotels/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night), if_match=if_match)
+        )
         return response.model(models.Room)
 
 
 class AsyncSales(_Resource):
     """Operations on sales."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.SalePage, models.Sale]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.SalePage, models.Sale]:
         """List the sales without a booking.
 
         The latest first, including those that were reversed.
@@ -3813,10 +5577,14 @@ class AsyncSales(_Resource):
         - `updated_since`: Only if made or reversed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.SalePage)
 
-    async def create(self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None) -> models.Sale:
+    async def create(
+        self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None
+    ) -> models.Sale:
         """Record a sale without a booking.
 
         It is charged and paid in one step, and counts on the present business day. Cash is rounded to the hotel's `cash_step_amount`, and
@@ -3824,7 +5592,9 @@ class AsyncSales(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/sales", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/hotels/{}/sales", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Sale)
 
     async def get(self, hotel_id: str, sale_number: int) -> models.Sale:
@@ -3837,7 +5607,9 @@ class AsyncSales(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/hotels/{}/sales/{}", hotel_id, sale_number)))
         return response.model(models.Sale)
 
-    async def reverse(self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None) -> models.Sale:
+    async def reverse(
+        self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None
+    ) -> models.Sale:
         """Reverse a sale without a booking.
 
         Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
@@ -3845,14 +5617,41 @@ class AsyncSales(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/sales/{}/reverse", hotel_id, sale_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/sales/{}/reverse", hotel_id, sale_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Sale)
 
 
 class AsyncSearch(_Resource):
     """Operations on search."""
 
-    def list_hotels(self, *, city: str | None = None, near: str | None = None, radius_km: float | None = None, check_in: date | None = None, check_out: date | None = None, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None, min_price: int | None = None, max_price: int | None = None, stars: str | None = None, amenities: str | None = None, free_cancellation: bool | None = None, count: bool | None = None, sort: Literal["recommended", "price", "rating", "distance"] | None = None, limit: int | None = None) -> AsyncPages[models.HotelList, models.HotelItem]:
+    def list_hotels(
+        self,
+        *,
+        city: str | None = None,
+        near: str | None = None,
+        radius_km: float | None = None,
+        check_in: date | None = None,
+        check_out: date | None = None,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+        min_price: int | None = None,
+        max_price: int | None = None,
+        stars: str | None = None,
+        amenities: str | None = None,
+        free_cancellation: bool | None = None,
+        count: bool | None = None,
+        sort: Literal["recommended", "price", "rating", "distance"] | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.HotelList, models.HotelItem]:
         """List hotels of a place.
 
         With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
@@ -3877,7 +5676,29 @@ class AsyncSearch(_Resource):
         - `sort`: The sort order. The default is `recommended`.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/search/hotels"), query={"city": city, "near": near, "radius_km": radius_km, "check_in": check_in, "check_out": check_out, "guests": guests, "adults": adults, "children": children, "rooms": rooms, "min_price": min_price, "max_price": max_price, "stars": stars, "amenities": amenities, "free_cancellation": free_cancellation, "count": count, "sort": sort, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/search/hotels"),
+            query={
+                "city": city,
+                "near": near,
+                "radius_km": radius_km,
+                "check_in": check_in,
+                "check_out": check_out,
+                "guests": guests,
+                "adults": adults,
+                "children": children,
+                "rooms": rooms,
+                "min_price": min_price,
+                "max_price": max_price,
+                "stars": stars,
+                "amenities": amenities,
+                "free_cancellation": free_cancellation,
+                "count": count,
+                "sort": sort,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.HotelList)
 
     async def get_hotel_profile(self, hotel_id: str) -> models.HotelProfile:
@@ -3892,7 +5713,9 @@ class AsyncSearch(_Resource):
 class AsyncSecurityLog(_Resource):
     """Operations on security log."""
 
-    def list_for_hotel(self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None) -> AsyncPages[models.SecurityEntryPage, models.SecurityEntry]:
+    def list_for_hotel(
+        self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.SecurityEntryPage, models.SecurityEntry]:
         """Get the security log of a hotel.
 
         The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
@@ -3904,10 +5727,14 @@ class AsyncSecurityLog(_Resource):
         - `actor`: Only actions of this user, OAuth client or service
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/security-log", hotel_id), query={"kind": kind, "actor": actor, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/security-log", hotel_id), query={"kind": kind, "actor": actor, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.SecurityEntryPage)
 
-    def list(self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None) -> AsyncPages[models.SecurityEntryPage, models.SecurityEntry]:
+    def list(
+        self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.SecurityEntryPage, models.SecurityEntry]:
         """Get the security log.
 
         Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds and charges of saved cards, newest
@@ -3920,7 +5747,9 @@ class AsyncSecurityLog(_Resource):
         - `user_id`: Only entries about this account
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/security-log"), query={"kind": kind, "actor": actor, "user_id": user_id, "limit": limit})
+        call = Call(
+            "GET", path("/v1/security-log"), query={"kind": kind, "actor": actor, "user_id": user_id, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.SecurityEntryPage)
 
 
@@ -3984,7 +5813,9 @@ class AsyncSigningKeys(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/keys"), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/keys"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.SigningKeyPage)
 
     async def withdraw(self, key_id: str) -> None:
@@ -4001,14 +5832,23 @@ class AsyncSigningKeys(_Resource):
 class AsyncStaff(_Resource):
     """Operations on staff."""
 
-    async def invite(self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None) -> models.Invitation:
+    async def invite(
+        self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
+    ) -> models.Invitation:
         """Invite somebody to the staff of a hotel.
 
         By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
 
         Scope: `staff:write`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/hotels/{}/invitations", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/invitations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invitation)
 
     async def revoke_invitation(self, hotel_id: str, email: str) -> None:
@@ -4074,7 +5914,16 @@ class AsyncStaff(_Resource):
 class AsyncStays(_Resource):
     """Operations on stays."""
 
-    def list(self, hotel_id: str, *, status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None, room_number: str | None = None, check_out: date | None = None, check_in: date | None = None, limit: int | None = None) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None,
+        room_number: str | None = None,
+        check_out: date | None = None,
+        check_in: date | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List stays by status and room.
 
         One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
@@ -4088,10 +5937,27 @@ class AsyncStays(_Resource):
         - `check_in`: Only with this check-in date, for the other statuses. By default the hotel's business date.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/stays", hotel_id), query={"status": status, "room_number": room_number, "check_out": check_out, "check_in": check_in, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/stays", hotel_id),
+            query={
+                "status": status,
+                "room_number": room_number,
+                "check_out": check_out,
+                "check_in": check_in,
+                "limit": limit,
+            },
+        )
         return AsyncPages(self._transport, call, models.HotelStayPage)
 
-    async def add(self, reservation_id: str, body: models.ReservationStaysCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def add(
+        self,
+        reservation_id: str,
+        body: models.ReservationStaysCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Add rooms.
 
         For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
@@ -4101,10 +5967,27 @@ class AsyncStays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def cancel(self, reservation_id: str, stay_id: str, body: models.StayCancel | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def cancel(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.StayCancel | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Cancel one room.
 
         The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
@@ -4115,30 +5998,54 @@ class AsyncStays(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the cost
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def undo_check_in(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+    async def undo_check_in(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Undo the check-in of one room.
 
         Like `undoCheckIn`: the room is expected again.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def check_in(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def check_in(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Check one room in.
 
         Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def undo_check_out(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+    async def undo_check_out(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Undo the check-out of one room.
 
         Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
@@ -4146,10 +6053,21 @@ class AsyncStays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def check_out(self, reservation_id: str, stay_id: str, body: models.ReservationCheckOut | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def check_out(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Check one room out.
 
         Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
@@ -4159,10 +6077,21 @@ class AsyncStays(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def undo_no_show(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+    async def undo_no_show(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Undo the no-show of one room.
 
         Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
@@ -4170,17 +6099,28 @@ class AsyncStays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def no_show(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def no_show(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mark one room as a no-show.
 
         Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def get_registration(self, reservation_id: str, stay_id: str) -> models.RegistrationForm:
@@ -4191,10 +6131,14 @@ class AsyncStays(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id)))
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id))
+        )
         return response.model(models.RegistrationForm)
 
-    async def set_registration(self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None) -> models.RegistrationForm:
+    async def set_registration(
+        self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None
+    ) -> models.RegistrationForm:
         """Fill in the registration form of a stay.
 
         Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
@@ -4202,30 +6146,52 @@ class AsyncStays(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
         return response.model(models.RegistrationForm)
 
-    async def reinstate(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def reinstate(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Reinstate one cancelled room.
 
         Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/reinstate", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/reinstate", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def release_room(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
+    async def release_room(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Release the room of a stay.
 
         Before check-in. The stay gets its room automatically again, and an upgrade ends.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    async def assign_room(self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None) -> models.Reservation:
+    async def assign_room(
+        self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Put a stay into a room.
 
         The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
@@ -4233,10 +6199,22 @@ class AsyncStays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call(
+                "PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match
+            )
+        )
         return response.model(models.Reservation)
 
-    async def swap_rooms(self, reservation_id: str, stay_id: str, body: models.RoomSwap, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    async def swap_rooms(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.RoomSwap,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Swap the rooms of two stays.
 
         Both move or neither, each as with `assignRoom`, so no spare room is needed. The response, `If-Match` and `ETag` are those of the
@@ -4244,7 +6222,15 @@ class AsyncStays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/swap-rooms", reservation_id, stay_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/swap-rooms", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -4286,7 +6272,9 @@ class AsyncStripeAccounts(_Resource):
 class AsyncTemplates(_Resource):
     """Operations on templates."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.TemplateSummaryPage, models.TemplateSummary]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.TemplateSummaryPage, models.TemplateSummary]:
         """Templates.
 
         Sorted by name, including built-in templates.
@@ -4355,7 +6343,9 @@ class AsyncTestClocks(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/test-clocks"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/test-clocks"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.TestClock)
 
     async def delete(self, hotel_id: str) -> None:
@@ -4378,7 +6368,9 @@ class AsyncTestClocks(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/test-clocks/{}", hotel_id)))
         return response.model(models.TestClock)
 
-    async def advance(self, hotel_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None) -> models.TestClock:
+    async def advance(
+        self, hotel_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None
+    ) -> models.TestClock:
         """Advance a test clock.
 
         Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
@@ -4386,7 +6378,14 @@ class AsyncTestClocks(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/test-clocks/{}/advance", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/test-clocks/{}/advance", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.TestClock)
 
 
@@ -4403,7 +6402,9 @@ class AsyncUpgrades(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/cluster/upgrade")))
         return response.model(models.ClusterUpgrade)
 
-    async def begin(self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterUpgradePlan:
+    async def begin(
+        self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterUpgradePlan:
         """Begin an upgrade.
 
         Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
@@ -4414,7 +6415,15 @@ class AsyncUpgrades(_Resource):
 
         - `dry_run`: Only check, and return the plan
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/upgrade"), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/upgrade"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterUpgradePlan)
 
     async def cancel(self, *, idempotency_key: str | None = None) -> models.ClusterUpgrade:
@@ -4425,14 +6434,18 @@ class AsyncUpgrades(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterUpgrade)
 
 
 class AsyncUsers(_Resource):
     """Operations on users."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> AsyncPages[models.UserPage, models.User]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.UserPage, models.User]:
         """List accounts.
 
         Sorted by email address. More than 20 accounts within an hour need a recent sign-in, and are in the security log.
@@ -4450,7 +6463,9 @@ class AsyncUsers(_Resource):
 
         The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
         """
-        response = await self._transport.send(Call("POST", path("/v1/users"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/users"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Registration)
 
     async def close_me(self, body: models.UserClose, *, if_match: str | None = None) -> None:
@@ -4513,7 +6528,14 @@ class AsyncUsers(_Resource):
 
         Scope: `profile`.
         """
-        await self._transport.send(Call("POST", path("/v1/users/me/invitations/accept"), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/me/invitations/accept"),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def change_password(self, body: models.PasswordChange, *, if_match: str | None = None) -> models.User:
         """Change your password.
@@ -4532,21 +6554,36 @@ class AsyncUsers(_Resource):
 
         Scope: `profile`.
         """
-        await self._transport.send(Call("POST", path("/v1/users/me/verification"), idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/users/me/verification"), idempotency_key=idempotency_key or new_key())
+        )
 
-    async def request_password_reset(self, body: models.PasswordResetCreate, *, idempotency_key: str | None = None) -> None:
+    async def request_password_reset(
+        self, body: models.PasswordResetCreate, *, idempotency_key: str | None = None
+    ) -> None:
         """Request a password reset.
 
         The response does not reveal whether the address has an account.
         """
-        await self._transport.send(Call("POST", path("/v1/users/password-reset"), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/users/password-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
-    async def confirm_password_reset(self, body: models.PasswordResetConfirm, *, idempotency_key: str | None = None) -> None:
+    async def confirm_password_reset(
+        self, body: models.PasswordResetConfirm, *, idempotency_key: str | None = None
+    ) -> None:
         """Set a new password.
 
         Requires the token of a link from a mail. It works once.
         """
-        await self._transport.send(Call("POST", path("/v1/users/password-reset/confirm"), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/password-reset/confirm"),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     async def set_roles(self, body: models.UserRolesUpdate, *, if_match: str | None = None) -> models.User:
         """Set roles.
@@ -4567,14 +6604,18 @@ class AsyncUsers(_Resource):
 
         Scope: `cluster:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/users/second-factor-reset"), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/users/second-factor-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     async def verify_email(self, body: models.EmailVerify, *, idempotency_key: str | None = None) -> None:
         """Verify an email address.
 
         Requires the token of a link from a mail. It works once.
         """
-        await self._transport.send(Call("POST", path("/v1/users/verify-email"), body=body, idempotency_key=idempotency_key or new_key()))
+        await self._transport.send(
+            Call("POST", path("/v1/users/verify-email"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     async def get(self, user_id: str) -> models.User:
         """Get an account.
@@ -4602,7 +6643,9 @@ class AsyncWebhookEndpoints(_Resource):
         call = Call("GET", path("/v1/webhook-endpoints"), query={"limit": limit})
         return AsyncPages(self._transport, call, models.WebhookEndpointPage)
 
-    async def create(self, body: models.WebhookEndpointCreate, *, idempotency_key: str | None = None) -> models.WebhookEndpoint:
+    async def create(
+        self, body: models.WebhookEndpointCreate, *, idempotency_key: str | None = None
+    ) -> models.WebhookEndpoint:
         """Create a webhook endpoint.
 
         Events that happen from now on are posted to the URL, as in `GET /v1/events`, with a header
@@ -4613,7 +6656,9 @@ class AsyncWebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.WebhookEndpoint)
 
     async def delete(self, endpoint_id: str, *, if_match: str | None = None) -> None:
@@ -4635,17 +6680,27 @@ class AsyncWebhookEndpoints(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/webhook-endpoints/{}", endpoint_id)))
         return response.model(models.WebhookEndpoint)
 
-    async def update(self, endpoint_id: str, body: models.WebhookEndpointUpdate, *, if_match: str | None = None) -> models.WebhookEndpoint:
+    async def update(
+        self, endpoint_id: str, body: models.WebhookEndpointUpdate, *, if_match: str | None = None
+    ) -> models.WebhookEndpoint:
         """Change a webhook endpoint.
 
         Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match))
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match)
+        )
         return response.model(models.WebhookEndpoint)
 
-    def list_deliveries(self, endpoint_id: str, *, status: Literal["pending", "succeeded", "failed"] | str | None = None, limit: int | None = None) -> AsyncPages[models.WebhookDeliveryPage, models.WebhookDelivery]:
+    def list_deliveries(
+        self,
+        endpoint_id: str,
+        *,
+        status: Literal["pending", "succeeded", "failed"] | str | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.WebhookDeliveryPage, models.WebhookDelivery]:
         """List deliveries to a webhook endpoint.
 
         Those of the newest events first, with their attempts, for 30 days.
@@ -4655,10 +6710,14 @@ class AsyncWebhookEndpoints(_Resource):
         - `status`: Only with this status.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/webhook-endpoints/{}/deliveries", endpoint_id), query={"status": status, "limit": limit})
+        call = Call(
+            "GET", path("/v1/webhook-endpoints/{}/deliveries", endpoint_id), query={"status": status, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.WebhookDeliveryPage)
 
-    async def replay_delivery(self, endpoint_id: str, event_id: str, *, idempotency_key: str | None = None) -> models.WebhookDelivery:
+    async def replay_delivery(
+        self, endpoint_id: str, event_id: str, *, idempotency_key: str | None = None
+    ) -> models.WebhookDelivery:
         """Deliver an event again.
 
         For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
@@ -4666,10 +6725,18 @@ class AsyncWebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/deliveries/{}/replay", endpoint_id, event_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/webhook-endpoints/{}/deliveries/{}/replay", endpoint_id, event_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.WebhookDelivery)
 
-    async def rotate_secret(self, endpoint_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.WebhookEndpoint:
+    async def rotate_secret(
+        self, endpoint_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.WebhookEndpoint:
         """Rotate the secret of a webhook endpoint.
 
         The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
@@ -4677,7 +6744,14 @@ class AsyncWebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/rotate-secret", endpoint_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/webhook-endpoints/{}/rotate-secret", endpoint_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.WebhookEndpoint)
 
     async def test(self, endpoint_id: str, *, idempotency_key: str | None = None) -> models.WebhookDelivery:
@@ -4688,7 +6762,11 @@ class AsyncWebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/test", endpoint_id), idempotency_key=idempotency_key or new_key()))
+        response = await self._transport.send(
+            Call(
+                "POST", path("/v1/webhook-endpoints/{}/test", endpoint_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.WebhookDelivery)
 
 

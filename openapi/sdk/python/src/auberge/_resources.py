@@ -63,7 +63,9 @@ class Backups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Backup)
 
     def delete(self, backup_id: str) -> None:
@@ -103,14 +105,24 @@ class Backups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Backup)
 
 
 class Blocks(_Resource):
     """Operations on blocks."""
 
-    def list(self, hotel_id: str, *, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.BlockPage, models.Block]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.BlockPage, models.Block]:
         """List the blocks of a hotel.
 
         By their last check-out, also those that are released or cancelled.
@@ -122,7 +134,11 @@ class Blocks(_Resource):
         - `updated_since`: Only if changed at or after this instant, in the order of the changes. A pick-up is a change too
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/blocks", hotel_id), query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/blocks", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return Pages(self._transport, call, models.BlockPage)
 
     def create(self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None) -> models.Block:
@@ -133,7 +149,11 @@ class Blocks(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/blocks", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/blocks", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.Block)
 
     def get(self, hotel_id: str, block_id: str) -> models.Block:
@@ -146,7 +166,9 @@ class Blocks(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id)))
         return response.model(models.Block)
 
-    def update(self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None) -> models.Block:
+    def update(
+        self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None
+    ) -> models.Block:
         """Change a block.
 
         Makes it definite, cancels it, moves its cut-off, closes or opens its link, or replaces its `allotments`. It cannot have fewer rooms than are picked up:
@@ -154,7 +176,9 @@ class Blocks(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match)
+        )
         return response.model(models.Block)
 
     def get_exposure(self, hotel_id: str, block_id: str) -> models.BlockExposure:
@@ -167,27 +191,47 @@ class Blocks(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/blocks/{}/exposure", hotel_id, block_id)))
         return response.model(models.BlockExposure)
 
-    def release(self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Block:
+    def release(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
         """Release a block.
 
         Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/release", hotel_id, block_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/release", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Block)
 
-    def replace_link(self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Block:
+    def replace_link(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
         """Replace the link of a block.
 
         Gives it a new `promo_code` and `booking_url`. The old ones stop working, and so do their offers. Its reservations stay.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/replace-link", hotel_id, block_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/replace-link", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Block)
 
-    def list_reservations(self, hotel_id: str, block_id: str, *, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_reservations(
+        self, hotel_id: str, block_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List the reservations of a block.
 
         The oldest first, also cancelled ones, but without holds that have ended.
@@ -199,7 +243,15 @@ class Blocks(_Resource):
         call = Call("GET", path("/v1/hotels/{}/blocks/{}/reservations", hotel_id, block_id), query={"limit": limit})
         return Pages(self._transport, call, models.ReservationPage)
 
-    def import_rooming_list(self, hotel_id: str, block_id: str, body: models.RoomingList, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.RoomingListResult:
+    def import_rooming_list(
+        self,
+        hotel_id: str,
+        block_id: str,
+        body: models.RoomingList,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.RoomingListResult:
         """Book a rooming list.
 
         Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
@@ -210,14 +262,24 @@ class Blocks(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the list would have
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/blocks/{}/rooming-list", hotel_id, block_id), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/blocks/{}/rooming-list", hotel_id, block_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.RoomingListResult)
 
 
 class Books(_Resource):
     """Operations on books."""
 
-    def list_adjustments(self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None) -> Pages[models.AdjustmentPage, models.Adjustment]:
+    def list_adjustments(
+        self, hotel_id: str, *, from_: date, to: date, by: str | None = None, limit: int | None = None
+    ) -> Pages[models.AdjustmentPage, models.Adjustment]:
         """List the adjustments by staff.
 
         Discounts, agreed prices, voids, write-offs, reversals, refunds, moved credit and payouts with their authors, by date, for at most 732 days.
@@ -229,7 +291,11 @@ class Books(_Resource):
         - `by`: Only those of this user or client
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/adjustments", hotel_id), query={"from": from_, "to": to, "by": by, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/adjustments", hotel_id),
+            query={"from": from_, "to": to, "by": by, "limit": limit},
+        )
         return Pages(self._transport, call, models.AdjustmentPage)
 
     def get_adjustments_csv(self, hotel_id: str, *, from_: date, to: date, by: str | None = None) -> str:
@@ -243,7 +309,9 @@ class Books(_Resource):
         - `to`: The last day, included
         - `by`: Only those of this user or client
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/adjustments.csv", hotel_id), query={"from": from_, "to": to, "by": by})
+        )
         return response.text
 
     def get(self, hotel_id: str, *, from_: date | None = None, to: date | None = None) -> models.Books:
@@ -256,7 +324,9 @@ class Books(_Resource):
         - `from_`: The first of the closed days; by default 30 days before `to`
         - `to`: The last of the closed days; by default the last that is closed
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/books", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/books", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.Books)
 
     def get_archive(self, hotel_id: str, *, from_: date, to: date, without_pdfs: bool | None = None) -> bytes:
@@ -273,10 +343,18 @@ class Books(_Resource):
         - `to`: The last day, included
         - `without_pdfs`: Leaves out the PDFs of invoices, which take most of the time
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/books.zip", hotel_id), query={"from": from_, "to": to, "without_pdfs": without_pdfs}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/books.zip", hotel_id),
+                query={"from": from_, "to": to, "without_pdfs": without_pdfs},
+            )
+        )
         return response.content
 
-    def list_journal_entries(self, hotel_id: str, *, from_: date, to: date, preview: bool | None = None, limit: int | None = None) -> Pages[models.JournalEntryPage, models.JournalEntry]:
+    def list_journal_entries(
+        self, hotel_id: str, *, from_: date, to: date, preview: bool | None = None, limit: int | None = None
+    ) -> Pages[models.JournalEntryPage, models.JournalEntry]:
         """List the entries of the journal.
 
         Those of the closed days of a period, by date. They never change.
@@ -288,7 +366,11 @@ class Books(_Resource):
         - `preview`: Also the entries that the open day has so far
         - `limit`: The maximum number of items of the page; 1,000 by default
         """
-        call = Call("GET", path("/v1/hotels/{}/journal", hotel_id), query={"from": from_, "to": to, "preview": preview, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/journal", hotel_id),
+            query={"from": from_, "to": to, "preview": preview, "limit": limit},
+        )
         return Pages(self._transport, call, models.JournalEntryPage)
 
     def get_journal_beancount(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -301,7 +383,9 @@ class Books(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/journal.beancount", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.beancount", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     def get_journal_csv(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -314,7 +398,9 @@ class Books(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/journal.csv", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     def get_journal_datev(self, hotel_id: str, *, from_: date, to: date) -> str:
@@ -327,10 +413,14 @@ class Books(_Resource):
         - `from_`: The first day
         - `to`: The last day, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/journal.datev.csv", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/journal.datev.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
-    def list_ledger_balances(self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None) -> Pages[models.LedgerBalancePage, models.LedgerBalance]:
+    def list_ledger_balances(
+        self, hotel_id: str, ledger: str, *, date: date | None = None, limit: int | None = None
+    ) -> Pages[models.LedgerBalancePage, models.LedgerBalance]:
         """List the balances of a ledger.
 
         A ledger divides the account of the same name by reservation, company or portal. Balances of 0 are left out.
@@ -353,14 +443,18 @@ class Books(_Resource):
 
         - `date`: The day at whose end the balances are taken; by default the open day so far
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/trial-balance", hotel_id), query={"date": date}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/trial-balance", hotel_id), query={"date": date})
+        )
         return response.model(models.TrialBalance)
 
 
 class CalendarFeeds(_Resource):
     """Operations on calendar feeds."""
 
-    def list_closures(self, hotel_id: str, *, from_: date, to: date, limit: int | None = None) -> Pages[models.ClosurePage, models.Closure]:
+    def list_closures(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> Pages[models.ClosurePage, models.Closure]:
         """List the closures of rooms.
 
         The periods that portals' calendar feeds have closed, if they have a night in the range. They can reach beyond it. They include
@@ -387,7 +481,9 @@ class CalendarFeeds(_Resource):
         call = Call("GET", path("/v1/hotels/{}/feeds", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.CalendarFeedPage)
 
-    def add(self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None) -> models.CalendarFeed:
+    def add(
+        self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None
+    ) -> models.CalendarFeed:
         """Read a portal's calendar feed.
 
         It is fetched now and every 15 minutes. Its events become closures of the room. Give the portal the `calendar_url` in
@@ -395,7 +491,9 @@ class CalendarFeeds(_Resource):
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/feeds", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/feeds", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.CalendarFeed)
 
     def delete(self, hotel_id: str, feed_id: str) -> None:
@@ -425,7 +523,13 @@ class CalendarFeeds(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/dismiss", hotel_id, feed_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/dismiss", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def refresh(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
         """Fetch a calendar feed now.
@@ -434,9 +538,17 @@ class CalendarFeeds(_Resource):
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/refresh", hotel_id, feed_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/refresh", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def create_closure_reservation(self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
+    def create_closure_reservation(
+        self, hotel_id: str, feed_id: str, body: models.ClosureReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Make a reservation of a closure.
 
         It is a confirmed reservation of the portal in the feed's room. Its guest has the portal's name until you change it. Portals join
@@ -444,7 +556,14 @@ class CalendarFeeds(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/feeds/{}/reservations", hotel_id, feed_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/feeds/{}/reservations", hotel_id, feed_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -463,10 +582,14 @@ class Calendars(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/ari", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/ari", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.Ari)
 
-    def get_for_hotel(self, hotel_id: str, *, from_: date, to: date) -> Pages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
+    def get_for_hotel(
+        self, hotel_id: str, *, from_: date, to: date
+    ) -> Pages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
         """Get the calendar of all room types.
 
         Rates, availability and restrictions for at most 732 nights. There is one page. The `ETag` works like that of `getCalendar`.
@@ -479,7 +602,14 @@ class Calendars(_Resource):
         call = Call("GET", path("/v1/hotels/{}/calendar", hotel_id), query={"from": from_, "to": to})
         return Pages(self._transport, call, models.RoomTypeCalendarPage)
 
-    def set_for_hotel(self, hotel_id: str, body: models.HotelCalendarUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.CalendarUpdateResult:
+    def set_for_hotel(
+        self,
+        hotel_id: str,
+        body: models.HotelCalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
         """Set rates, inventory or restrictions of many nights and room types.
 
         All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
@@ -489,10 +619,20 @@ class Calendars(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the update would have
         """
-        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/calendar", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/calendar", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.CalendarUpdateResult)
 
-    def list_changes(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.CalendarChangePage, models.CalendarChange]:
+    def list_changes(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.CalendarChangePage, models.CalendarChange]:
         """List the latest changes of the calendars.
 
         The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
@@ -514,7 +654,9 @@ class Calendars(_Resource):
         """
         self._transport.send(Call("DELETE", path("/v1/hotels/{}/calendar-changes/{}", hotel_id, change_number)))
 
-    def get_for_room_type(self, hotel_id: str, room_type_id: str, *, from_: date, to: date) -> Pages[models.CalendarNightPage, models.CalendarNight]:
+    def get_for_room_type(
+        self, hotel_id: str, room_type_id: str, *, from_: date, to: date
+    ) -> Pages[models.CalendarNightPage, models.CalendarNight]:
         """Get the calendar of a room type.
 
         One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights. For `If-Match`, the
@@ -525,10 +667,20 @@ class Calendars(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        call = Call("GET", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), query={"from": from_, "to": to})
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), query={"from": from_, "to": to}
+        )
         return Pages(self._transport, call, models.CalendarNightPage)
 
-    def set_for_room_type(self, hotel_id: str, room_type_id: str, body: models.CalendarUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.CalendarUpdateResult:
+    def set_for_room_type(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.CalendarUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.CalendarUpdateResult:
         """Set rates, inventory or restrictions for a range of nights.
 
         Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
@@ -538,7 +690,15 @@ class Calendars(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the update would have
         """
-        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/room-types/{}/calendar", hotel_id, room_type_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.CalendarUpdateResult)
 
 
@@ -557,7 +717,9 @@ class CashBook(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book", hotel_id), query={"date": date}))
         return response.model(models.CashDay)
 
-    def list_entries(self, hotel_id: str, *, date: date | None = None, limit: int | None = None) -> Pages[models.CashEntryPage, models.CashEntry]:
+    def list_entries(
+        self, hotel_id: str, *, date: date | None = None, limit: int | None = None
+    ) -> Pages[models.CashEntryPage, models.CashEntry]:
         """List the entries of the cash book.
 
         Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
@@ -570,7 +732,9 @@ class CashBook(_Resource):
         call = Call("GET", path("/v1/hotels/{}/cash-book/entries", hotel_id), query={"date": date, "limit": limit})
         return Pages(self._transport, call, models.CashEntryPage)
 
-    def create_entry(self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None) -> models.CashEntry:
+    def create_entry(
+        self, hotel_id: str, body: models.CashEntryCreate, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
         """Add an entry to the cash book.
 
         It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
@@ -578,7 +742,14 @@ class CashBook(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/cash-book/entries", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CashEntry)
 
     def get_entry(self, hotel_id: str, entry_number: int) -> models.CashEntry:
@@ -591,7 +762,9 @@ class CashBook(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/cash-book/entries/{}", hotel_id, entry_number)))
         return response.model(models.CashEntry)
 
-    def reverse_entry(self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None) -> models.CashEntry:
+    def reverse_entry(
+        self, hotel_id: str, entry_number: int, *, idempotency_key: str | None = None
+    ) -> models.CashEntry:
         """Reverse an entry of the cash book.
 
         For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
@@ -599,7 +772,13 @@ class CashBook(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/cash-book/entries/{}/reverse", hotel_id, entry_number), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/cash-book/entries/{}/reverse", hotel_id, entry_number),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CashEntry)
 
 
@@ -625,7 +804,9 @@ class ChannelConnections(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/channel-connection", hotel_id)))
         return response.model(models.ChannelConnection)
 
-    def update(self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None) -> models.ChannelConnection:
+    def update(
+        self, hotel_id: str, body: models.ChannelConnectionUpdate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
         """Map rooms and rates, or switch the connection.
 
         While it is on, the availability, prices and restrictions of the mapped rooms are overwritten at the channel manager, and its
@@ -633,10 +814,14 @@ class ChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
         return response.model(models.ChannelConnection)
 
-    def set(self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None) -> models.ChannelConnection:
+    def set(
+        self, hotel_id: str, body: models.ChannelConnectionCreate, *, if_match: str | None = None
+    ) -> models.ChannelConnection:
         """Connect a channel manager.
 
         Exchanges an invite code of Beds24 for tokens, and reads the account's listings. If that takes more than a few seconds, the
@@ -645,10 +830,14 @@ class ChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/channel-connection", hotel_id), body=body, if_match=if_match)
+        )
         return response.model(models.ChannelConnection)
 
-    def close(self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ChannelConnection:
+    def close(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
         """Close the rooms and switch off.
 
         Closes all nights of the mapped rooms at the channel manager, and removes their prices. The connection is on and `closing` until
@@ -656,7 +845,14 @@ class ChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/close", hotel_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/close", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelConnection)
 
     def compare(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
@@ -667,7 +863,13 @@ class ChannelConnections(_Resource):
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/compare", hotel_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/compare", hotel_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def preview(self, hotel_id: str, *, from_: date | None = None) -> models.ChannelPreview:
         """Preview what the channel manager gets.
@@ -679,24 +881,41 @@ class ChannelConnections(_Resource):
 
         - `from_`: The first night; today by default. The preview stays within the nights that are sent.
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/channel-connection/preview", hotel_id), query={"from": from_}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-connection/preview", hotel_id), query={"from": from_})
+        )
         return response.model(models.ChannelPreview)
 
-    def replace_webhook_key(self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ChannelConnection:
+    def replace_webhook_key(
+        self, hotel_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.ChannelConnection:
         """Replace the key of the channel manager's webhook.
 
         The old `webhook_url` stops working at once. Until the new one is entered at the channel manager, bookings arrive by polling.
 
         Scope: `connections:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-connection/replace-webhook-key", hotel_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-connection/replace-webhook-key", hotel_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelConnection)
 
 
 class ChannelMessages(_Resource):
     """Operations on channel messages."""
 
-    def list(self, hotel_id: str, *, status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None, limit: int | None = None) -> Pages[models.ChannelMessagePage, models.ChannelMessage]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["needs_staff", "pending", "applied", "dismissed"] | str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.ChannelMessagePage, models.ChannelMessage]:
         """List the messages from portals.
 
         The latest message about each booking, the newest first. One that is applied or dismissed has no guest, and is removed a month or
@@ -710,7 +929,14 @@ class ChannelMessages(_Resource):
         call = Call("GET", path("/v1/hotels/{}/channel-messages", hotel_id), query={"status": status, "limit": limit})
         return Pages(self._transport, call, models.ChannelMessagePage)
 
-    def accept(self, hotel_id: str, message_id: str, body: models.ChannelAmounts | None = None, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    def accept(
+        self,
+        hotel_id: str,
+        message_id: str,
+        body: models.ChannelAmounts | None = None,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.ChannelMessage:
         """Accept a message with doubts.
 
         Answers its `doubts`; an unknown status then counts as confirmed. The body has the right amounts, which need `refunds:write`. One
@@ -718,20 +944,38 @@ class ChannelMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/accept", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/accept", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    def map_room(self, hotel_id: str, message_id: str, body: models.ChannelMessageRoom, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    def map_room(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRoom, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Map the room of a message.
 
         Answers the problem `unmapped_room`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/map-room", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/map-room", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    def resolve(self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    def resolve(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageResolve, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Resolve a message from a portal.
 
         Decides its clashes, pairs it with an import, or dismisses it. Returns the message after it was applied again. 404 if a later
@@ -739,17 +983,33 @@ class ChannelMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/resolve", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/resolve", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
-    def set_rate(self, hotel_id: str, message_id: str, body: models.ChannelMessageRate, *, idempotency_key: str | None = None) -> models.ChannelMessage:
+    def set_rate(
+        self, hotel_id: str, message_id: str, body: models.ChannelMessageRate, *, idempotency_key: str | None = None
+    ) -> models.ChannelMessage:
         """Set the rate of exchange of a message.
 
         Answers the problem `currency`, also for the later revisions of this booking. The response is that of `resolveChannelMessage`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/channel-messages/{}/set-rate", hotel_id, message_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/channel-messages/{}/set-rate", hotel_id, message_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ChannelMessage)
 
 
@@ -764,10 +1024,20 @@ class ChannelReservations(_Resource):
 
         Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id)))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
+        )
         return response.model(models.ChannelDelivery)
 
-    def put(self, hotel_id: str, channel: str, external_id: str, body: models.ChannelReservation, *, if_match: str | None = None) -> models.ChannelDelivery:
+    def put(
+        self,
+        hotel_id: str,
+        channel: str,
+        external_id: str,
+        body: models.ChannelReservation,
+        *,
+        if_match: str | None = None,
+    ) -> models.ChannelDelivery:
         """Deliver a portal's reservation.
 
         Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. A revision applies only its
@@ -785,7 +1055,14 @@ class ChannelReservations(_Resource):
 
         Scope: `channel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/hotels/{}/channel-reservations/{}/{}", hotel_id, channel, external_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
         return response.model(models.ChannelDelivery)
 
 
@@ -810,7 +1087,9 @@ class Cities(_Resource):
 class Clients(_Resource):
     """Operations on clients."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.OAuthClientPage, models.OAuthClient]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.OAuthClientPage, models.OAuthClient]:
         """List clients.
 
         Sorted by id, including revoked clients.
@@ -855,7 +1134,9 @@ class Clients(_Resource):
         response = self._transport.send(Call("GET", path("/v1/clients/{}", client_id)))
         return response.model(models.OAuthClient)
 
-    def update(self, client_id: str, body: models.OAuthClientUpdate, *, if_match: str | None = None) -> models.OAuthClient:
+    def update(
+        self, client_id: str, body: models.OAuthClientUpdate, *, if_match: str | None = None
+    ) -> models.OAuthClient:
         """Change a client.
 
         Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
@@ -866,7 +1147,9 @@ class Clients(_Resource):
         response = self._transport.send(Call("PATCH", path("/v1/clients/{}", client_id), body=body, if_match=if_match))
         return response.model(models.OAuthClient)
 
-    def rotate_secret(self, client_id: str, body: models.OAuthClientRotateSecret | None = None, *, if_match: str | None = None) -> models.OAuthClientCredentials:
+    def rotate_secret(
+        self, client_id: str, body: models.OAuthClientRotateSecret | None = None, *, if_match: str | None = None
+    ) -> models.OAuthClientCredentials:
         """Rotate a client's secret.
 
         The response contains the new secret, which cannot be read again. The previous secret stays valid for a while, so that
@@ -877,10 +1160,14 @@ class Clients(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/clients/{}/secret", client_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("POST", path("/v1/clients/{}/secret", client_id), body=body, if_match=if_match)
+        )
         return response.model(models.OAuthClientCredentials)
 
-    def list_for_hotel(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.OAuthClientPage, models.OAuthClient]:
+    def list_for_hotel(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.OAuthClientPage, models.OAuthClient]:
         """List the clients of a hotel.
 
         The oldest first, without those that are revoked. A client that an operator has created is listed if it works for this hotel alone,
@@ -918,11 +1205,17 @@ class Clients(_Resource):
     def take_over_hotel(self, hotel_id: str, client_id: str, *, idempotency_key: str | None = None) -> None:
         """Take over a client of a hotel.
 
-        You become its `created_by`, so that it goes on working when its creator leaves.
+        You become its `creator_id`, so that it goes on working when its creator leaves.
 
         Scope: `staff:write`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/clients/{}/take-over", hotel_id, client_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/clients/{}/take-over", hotel_id, client_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class Cluster(_Resource):
@@ -939,7 +1232,9 @@ class Cluster(_Resource):
         response = self._transport.send(Call("GET", path("/v1/cluster")))
         return response.model(models.Cluster)
 
-    def list_audit(self, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.AuditRecordPage, models.AuditRecord]:
+    def list_audit(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.AuditRecordPage, models.AuditRecord]:
         """Get the audit log.
 
         Newest first; the oldest entries are dropped. A single node has none.
@@ -952,14 +1247,18 @@ class Cluster(_Resource):
         call = Call("GET", path("/v1/cluster/audit"), query={"updated_since": updated_since, "limit": limit})
         return Pages(self._transport, call, models.AuditRecordPage)
 
-    def set_balancing(self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
+    def set_balancing(
+        self, body: models.ClusterBalancingUpdate, *, idempotency_key: str | None = None
+    ) -> models.ClusterBalancing:
         """Turn automatic balancing on or off.
 
         It is on in a new cluster. A move that has started continues.
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/balancing"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/balancing"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterBalancing)
 
     def check(self, *, id: str | None = None, idempotency_key: str | None = None) -> models.ClusterCheck:
@@ -972,10 +1271,14 @@ class Cluster(_Resource):
 
         - `id`: Continues the check whose response had this `next_id`
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/check"), query={"id": id}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/check"), query={"id": id}, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterCheck)
 
-    def configure(self, body: models.ClusterSettingsUpdate, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterSettingsChange:
+    def configure(
+        self, body: models.ClusterSettingsUpdate, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterSettingsChange:
         """Change settings.
 
         Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the background.
@@ -986,7 +1289,15 @@ class Cluster(_Resource):
 
         - `dry_run`: Return the changes without applying them
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/configure"), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/configure"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterSettingsChange)
 
     def get_history(self, *, since: datetime | None = None, step_seconds: int | None = None) -> models.ClusterHistory:
@@ -1000,10 +1311,14 @@ class Cluster(_Resource):
         - `since`: Only samples from this instant on
         - `step_seconds`: Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the worst
         """
-        response = self._transport.send(Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds}))
+        response = self._transport.send(
+            Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds})
+        )
         return response.model(models.ClusterHistory)
 
-    def list_outbox(self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None) -> Pages[models.OutboxRowPage, models.OutboxRow]:
+    def list_outbox(
+        self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None
+    ) -> Pages[models.OutboxRowPage, models.OutboxRow]:
         """List pending and failed outbox rows.
 
         Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
@@ -1017,7 +1332,9 @@ class Cluster(_Resource):
         call = Call("GET", path("/v1/cluster/outbox"), query={"kind": kind, "limit": limit})
         return Pages(self._transport, call, models.OutboxRowPage)
 
-    def rebalance(self, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterRebalanceResult:
+    def rebalance(
+        self, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterRebalanceResult:
         """Balance groups and leaders over the nodes.
 
         Evens out the measured CPU load, and then the numbers of replicas and leaders. Pinned groups may move too, which unpins them.
@@ -1027,7 +1344,14 @@ class Cluster(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/rebalance"), query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/rebalance"),
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterRebalanceResult)
 
     def get_settings(self) -> models.ClusterSettings:
@@ -1060,14 +1384,18 @@ class Cluster(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/vacuum"), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/vacuum"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterVacuum)
 
 
 class Companies(_Resource):
     """Operations on companies."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.CompanyPage, models.Company]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.CompanyPage, models.Company]:
         """List the companies.
 
         By name, including those that are not active.
@@ -1077,17 +1405,28 @@ class Companies(_Resource):
         - `updated_since`: Only if changed at or after this instant
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/companies", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/companies", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return Pages(self._transport, call, models.CompanyPage)
 
-    def create(self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None) -> models.Company:
+    def create(
+        self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None
+    ) -> models.Company:
         """Add a company.
 
         By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Company)
 
     def get(self, hotel_id: str, company_id: str) -> models.Company:
@@ -1100,7 +1439,9 @@ class Companies(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}", hotel_id, company_id)))
         return response.model(models.Company)
 
-    def update(self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None) -> models.Company:
+    def update(
+        self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None
+    ) -> models.Company:
         """Change a company.
 
         Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
@@ -1108,7 +1449,9 @@ class Companies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match)
+        )
         return response.model(models.Company)
 
     def get_account(self, hotel_id: str, company_id: str) -> models.CompanyAccount:
@@ -1132,7 +1475,13 @@ class Companies(_Resource):
         - `from_`: The first date
         - `to`: The last date, included; at most 731 days later
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/commission", hotel_id, company_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/commission", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
         return response.model(models.CompanyCommission)
 
     def get_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
@@ -1142,20 +1491,45 @@ class Companies(_Resource):
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number)))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number))
+        )
         return response.model(models.CompanyEntry)
 
-    def allocate_payment(self, hotel_id: str, company_id: str, entry_number: int, body: models.CompanyPaymentAllocate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def allocate_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyPaymentAllocate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Settle invoices with the credit of a payment.
 
         Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    def reverse_payment(self, hotel_id: str, company_id: str, entry_number: int, body: models.CompanyEntryReverse, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def reverse_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyEntryReverse,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Reverse a payment or a write-off of a company.
 
         For a payment, a refund or a write-off that was recorded by mistake: no money moves, and the entries that it has settled are open
@@ -1163,10 +1537,19 @@ class Companies(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    def create_invoice(self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None) -> models.Invoice:
+    def create_invoice(
+        self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None
+    ) -> models.Invoice:
         """Invoice a company.
 
         One invoice for all its charges until a date that are on none, in the hotel's series of invoices. It is due after the company's
@@ -1175,10 +1558,19 @@ class Companies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/invoices", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/invoices", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
-    def create_payment(self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def create_payment(
+        self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Record a payment of a company.
 
         It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. An excess first reverses
@@ -1186,20 +1578,43 @@ class Companies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/payments", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/payments", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    def create_refund(self, hotel_id: str, company_id: str, body: models.CompanyRefundCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def create_refund(
+        self, hotel_id: str, company_id: str, body: models.CompanyRefundCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Record a refund to a company.
 
         The hotel has paid a part of the company's credit back to it; 422 for more than that credit. People need a recent sign-in.
 
         Scope: `billing:write` with `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/refunds", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/refunds", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
-    def create_settlement(self, hotel_id: str, company_id: str, body: models.CompanySettlementCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def create_settlement(
+        self,
+        hotel_id: str,
+        company_id: str,
+        body: models.CompanySettlementCreate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
         """Settle reservations with a portal or an agent.
 
         Posts one entry with the amounts that a portal has collected for these reservations, less their commission. It is offset against
@@ -1208,7 +1623,14 @@ class Companies(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/settlements", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/settlements", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
     def get_statement(self, hotel_id: str, company_id: str, *, from_: date, to: date) -> models.CompanyStatement:
@@ -1221,10 +1643,18 @@ class Companies(_Resource):
         - `from_`: The first date
         - `to`: The last date, included; at most 731 days later
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/companies/{}/statement", hotel_id, company_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/companies/{}/statement", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
         return response.model(models.CompanyStatement)
 
-    def create_write_off(self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None) -> models.CompanyEntry:
+    def create_write_off(
+        self, hotel_id: str, company_id: str, body: models.CompanyWriteOffCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
         """Write off an open item of a company.
 
         A part or the rest of an invoice, or a small credit. Revenue, VAT and the invoice stay as they are, and the journal has the expense
@@ -1233,7 +1663,14 @@ class Companies(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/companies/{}/write-offs", hotel_id, company_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/companies/{}/write-offs", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CompanyEntry)
 
     def remove_for_reservation(self, reservation_id: str, *, if_match: str | None = None) -> None:
@@ -1246,7 +1683,9 @@ class Companies(_Resource):
         """
         self._transport.send(Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match))
 
-    def set_for_reservation(self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None) -> models.Reservation:
+    def set_for_reservation(
+        self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Set the company of a reservation.
 
         For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
@@ -1255,7 +1694,9 @@ class Companies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
     def remove_reservation_portal(self, reservation_id: str, *, if_match: str | None = None) -> None:
@@ -1268,7 +1709,9 @@ class Companies(_Resource):
         """
         self._transport.send(Call("DELETE", path("/v1/reservations/{}/portal", reservation_id), if_match=if_match))
 
-    def set_reservation_portal(self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None) -> models.Reservation:
+    def set_reservation_portal(
+        self, reservation_id: str, body: models.ReservationPortalCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Set the portal of a reservation.
 
         Gives a confirmed reservation of the front desk, an import or a calendar feed its portal and number, or corrects them. Its rooms
@@ -1277,14 +1720,18 @@ class Companies(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/portal", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
 
 class Destinations(_Resource):
     """Operations on destinations."""
 
-    def list(self, *, q: str | None = None, limit: int | None = None) -> Pages[models.DestinationPage, models.Destination]:
+    def list(
+        self, *, q: str | None = None, limit: int | None = None
+    ) -> Pages[models.DestinationPage, models.Destination]:
         """List destinations.
 
         Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
@@ -1310,7 +1757,9 @@ class Documents(_Resource):
 
         Scope: `documents`.
         """
-        response = self._transport.send(Call("POST", path("/v1/documents"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/documents"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.content
 
 
@@ -1347,7 +1796,9 @@ class Enquiries(_Resource):
         call = Call("GET", path("/v1/hotels/{}/enquiries", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.EnquiryPage)
 
-    def create(self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None) -> models.Enquiry:
+    def create(
+        self, hotel_id: str, body: models.EnquiryCreate, *, idempotency_key: str | None = None
+    ) -> models.Enquiry:
         """Send an enquiry.
 
         Asks the hotel for rooms that cannot be booked: because of a limit of unpaid bookings, or because they are sold out. It holds no
@@ -1357,7 +1808,14 @@ class Enquiries(_Resource):
 
         Scope: `reservations:write`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/enquiries", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Enquiry)
 
     def dismiss(self, hotel_id: str, body: models.EnquiryDismiss, *, idempotency_key: str | None = None) -> None:
@@ -1367,7 +1825,14 @@ class Enquiries(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/enquiries/dismiss", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/enquiries/dismiss", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def get(self, hotel_id: str, enquiry_id: str) -> models.Enquiry:
         """Get an enquiry.
@@ -1383,7 +1848,14 @@ class Enquiries(_Resource):
 class Events(_Resource):
     """Operations on events."""
 
-    def list(self, *, types: str | None = None, hotel_id: str | None = None, after: str | None = None, limit: int | None = None) -> Pages[models.EventPage, models.Event]:
+    def list(
+        self,
+        *,
+        types: str | None = None,
+        hotel_id: str | None = None,
+        after: str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.EventPage, models.Event]:
         """List events.
 
         Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with their folios,
@@ -1402,7 +1874,9 @@ class Events(_Resource):
         - `after`: Only events after this one (`evt_…`)
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/events"), query={"types": types, "hotel_id": hotel_id, "after": after, "limit": limit})
+        call = Call(
+            "GET", path("/v1/events"), query={"types": types, "hotel_id": hotel_id, "after": after, "limit": limit}
+        )
         return Pages(self._transport, call, models.EventPage)
 
 
@@ -1419,7 +1893,9 @@ class Exports(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/export/hotel.jsonl", hotel_id)))
         return response.text
 
-    def list_invoices(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.InvoiceRecordPage, models.InvoiceRecord]:
+    def list_invoices(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.InvoiceRecordPage, models.InvoiceRecord]:
         """Export invoices.
 
         With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
@@ -1432,7 +1908,9 @@ class Exports(_Resource):
         call = Call("GET", path("/v1/hotels/{}/export/invoices", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.InvoiceRecordPage)
 
-    def import_invoice_records(self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None) -> None:
+    def import_invoice_records(
+        self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None
+    ) -> None:
         """Import the invoices of an export.
 
         For managers, after the reservations. Each must be unchanged, and follow the hotel's last one. Repeating it changes nothing.
@@ -1440,9 +1918,18 @@ class Exports(_Resource):
 
         Scope: `imports:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/export/invoices", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/invoices", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def list_records(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.OriginalRecordPage, models.OriginalRecord]:
+    def list_records(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.OriginalRecordPage, models.OriginalRecord]:
         """Export records.
 
         The books, companies, guests, blocks, reservations with open options, the entries of companies' accounts and of the cash book, in this
@@ -1456,7 +1943,9 @@ class Exports(_Resource):
         call = Call("GET", path("/v1/hotels/{}/export/records", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.OriginalRecordPage)
 
-    def import_records(self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None) -> models.OriginalRecordsResult:
+    def import_records(
+        self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None
+    ) -> models.OriginalRecordsResult:
         """Import the records of an export.
 
         For managers of the same hotel on another server, after its rooms. The entries of accounts come after the invoices. Records
@@ -1467,10 +1956,19 @@ class Exports(_Resource):
 
         Scope: `imports:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/export/records", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/export/records", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.OriginalRecordsResult)
 
-    def list_reservations(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReservationRecordPage, models.ReservationRecord]:
+    def list_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationRecordPage, models.ReservationRecord]:
         """Export reservations.
 
         All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
@@ -1499,14 +1997,29 @@ class Extras(_Resource):
         call = Call("GET", path("/v1/hotels/{}/extras", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.ExtraPage)
 
-    def create(self, hotel_id: str, body: models.ExtraCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Extra:
+    def create(
+        self,
+        hotel_id: str,
+        body: models.ExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Extra:
         """Add an extra.
 
         Its name must be new. A hotel has at most 20.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/extras", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/extras", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Extra)
 
     def delete(self, hotel_id: str, extra_id: str, *, if_match: str | None = None) -> None:
@@ -1528,7 +2041,15 @@ class Extras(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id)))
         return response.model(models.Extra)
 
-    def update(self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.Extra:
+    def update(
+        self,
+        hotel_id: str,
+        extra_id: str,
+        body: models.ExtraUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.Extra:
         """Change an extra.
 
         It keeps its id under another name. Reservations keep the price that they have booked.
@@ -1537,14 +2058,29 @@ class Extras(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the extra as it would be
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/extras/{}", hotel_id, extra_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/extras/{}", hotel_id, extra_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.Extra)
 
 
 class Findings(_Resource):
     """Operations on findings."""
 
-    def list(self, *, open: bool | None = None, guest_affected: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.FindingPage, models.Finding]:
+    def list(
+        self,
+        *,
+        open: bool | None = None,
+        guest_affected: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.FindingPage, models.Finding]:
         """List findings.
 
         The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
@@ -1557,7 +2093,11 @@ class Findings(_Resource):
         - `updated_since`: Only if found, ended or mailed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/findings"), query={"open": open, "guest_affected": guest_affected, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/findings"),
+            query={"open": open, "guest_affected": guest_affected, "updated_since": updated_since, "limit": limit},
+        )
         return Pages(self._transport, call, models.FindingPage)
 
     def get(self, payment_id: str) -> models.Finding:
@@ -1577,10 +2117,14 @@ class Findings(_Resource):
 
         Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/findings/{}/mail", payment_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/findings/{}/mail", payment_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Finding)
 
-    def resolve(self, payment_id: str, body: models.FindingResolve, *, idempotency_key: str | None = None) -> models.Finding:
+    def resolve(
+        self, payment_id: str, body: models.FindingResolve, *, idempotency_key: str | None = None
+    ) -> models.Finding:
         """Resolve a finding.
 
         Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
@@ -1588,14 +2132,29 @@ class Findings(_Resource):
 
         Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/findings/{}/resolve", payment_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/findings/{}/resolve", payment_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Finding)
 
 
 class Folios(_Resource):
     """Operations on folios."""
 
-    def list_lines(self, hotel_id: str, *, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.FolioLinePage, models.FolioLine]:
+    def list_lines(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.FolioLinePage, models.FolioLine]:
         """List the folio lines of a hotel.
 
         Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
@@ -1608,10 +2167,22 @@ class Folios(_Resource):
         - `updated_since`: Only if posted at or after this instant, or if its invoice has changed since
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/folio-lines", hotel_id), query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/folio-lines", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return Pages(self._transport, call, models.FolioLinePage)
 
-    def agree_price(self, reservation_id: str, body: models.PriceAgreement, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def agree_price(
+        self,
+        reservation_id: str,
+        body: models.PriceAgreement,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Agree a price.
 
         Gives a reservation, or one of its rooms, another price. Nights that are over keep theirs. `change` in the response shows the
@@ -1622,7 +2193,16 @@ class Folios(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the difference
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/agree-price", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/agree-price", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def get_bill(self, reservation_id: str, *, payer: str | None = None) -> bytes:
@@ -1635,10 +2215,19 @@ class Folios(_Resource):
 
         - `payer`: `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer}))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/bill.pdf", reservation_id), query={"payer": payer})
+        )
         return response.content
 
-    def correct_external_amount(self, reservation_id: str, body: models.ExternalAmountCorrect, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    def correct_external_amount(
+        self,
+        reservation_id: str,
+        body: models.ExternalAmountCorrect,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Correct an amount of a portal or a former system.
 
         Posts the difference. A portal collects at most the price of its rooms and their fees, and only credit can be paid back. A `fee`
@@ -1648,10 +2237,25 @@ class Folios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/correct-external-amount", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/correct-external-amount", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    def explain_refund(self, reservation_id: str, body: models.RefundExplain, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def explain_refund(
+        self,
+        reservation_id: str,
+        body: models.RefundExplain,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Explain a refund.
 
         A refund in the bank's dashboard that exceeds the payer's credit raises the balance, and is never collected automatically. This
@@ -1659,7 +2263,15 @@ class Folios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/explain-refund", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/explain-refund", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def get(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
@@ -1672,10 +2284,19 @@ class Folios(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key}))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key})
+        )
         return response.model(models.Folio)
 
-    def create_discount(self, reservation_id: str, body: models.FolioDiscountCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def create_discount(
+        self,
+        reservation_id: str,
+        body: models.FolioDiscountCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Give a discount.
 
         It lowers its lines and their taxes in proportion, follows them to another payer, and lapses with them. If they were paid, the
@@ -1683,20 +2304,50 @@ class Folios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/discounts", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/discounts", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    def create_extra(self, reservation_id: str, body: models.FolioExtraCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def create_extra(
+        self,
+        reservation_id: str,
+        body: models.FolioExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Post an extra or an article to a folio.
 
         As `createFolioLine`, with the name, the price and the tax from the hotel's price list.
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/extras", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/extras", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    def create_line(self, reservation_id: str, body: models.FolioLineCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def create_line(
+        self,
+        reservation_id: str,
+        body: models.FolioLineCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Post a charge to a folio.
 
         It becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With `folio:write` alone, only
@@ -1706,7 +2357,15 @@ class Folios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
     def get_line(self, reservation_id: str, line_number: int) -> models.FolioLine:
@@ -1716,10 +2375,20 @@ class Folios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/folio/lines/{}", reservation_id, line_number)))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio/lines/{}", reservation_id, line_number))
+        )
         return response.model(models.FolioLine)
 
-    def reverse_line(self, reservation_id: str, line_number: int, body: models.CorrectionReason | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def reverse_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.CorrectionReason | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Reverse a line of a folio.
 
         Appends the opposite of an incidental, a discount, a waiver or a write-off, and returns the new line; other lines get 409
@@ -1728,10 +2397,26 @@ class Folios(_Resource):
 
         Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    def split_line(self, reservation_id: str, line_number: int, body: models.FolioLineSplit, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    def split_line(
+        self,
+        reservation_id: str,
+        line_number: int,
+        body: models.FolioLineSplit,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Split a charge.
 
         An incidental or a fee is reversed, and two lines with `split_from_line_number` share its amount, its taxes and its discounts. A night or
@@ -1742,10 +2427,25 @@ class Folios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/split", reservation_id, line_number),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    def move_lines(self, reservation_id: str, body: models.FolioLinesMove, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Folio:
+    def move_lines(
+        self,
+        reservation_id: str,
+        body: models.FolioLinesMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
         """Move charges to another payer.
 
         Each gets a reversal and a copy with `moved_from_line_number`. Payments, and charges on a valid invoice, cannot move. Discounts go
@@ -1755,10 +2455,20 @@ class Folios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/move-lines", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/move-lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Folio)
 
-    def set_routing(self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None) -> models.Folio:
+    def set_routing(
+        self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None
+    ) -> models.Folio:
         """Set the payers of new charges.
 
         For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
@@ -1766,10 +2476,19 @@ class Folios(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Folio)
 
-    def create_tax_waiver(self, reservation_id: str, body: models.FolioTaxWaiverCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def create_tax_waiver(
+        self,
+        reservation_id: str,
+        body: models.FolioTaxWaiverCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Waive tourist tax.
 
         It covers the nights that the stay has now: post it again after an extension. Each payer of the taxes gets a `discount` line, and
@@ -1777,20 +2496,44 @@ class Folios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/folio/tax-waivers", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/tax-waivers", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
-    def waive_fees(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def waive_fees(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Waive unpaid fees.
 
         The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/waive-fees", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/waive-fees", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def create_write_off(self, reservation_id: str, body: models.WriteOffCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.FolioLine:
+    def create_write_off(
+        self,
+        reservation_id: str,
+        body: models.WriteOffCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Write off a balance.
 
         Posts a `write_off` line, also after a cancellation or an erasure. Revenue, taxes and invoices stay as they are. A payment that
@@ -1799,14 +2542,24 @@ class Folios(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/write-offs", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/write-offs", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.FolioLine)
 
 
 class FrontDesk(_Resource):
     """Operations on front desk."""
 
-    def list_arrivals(self, hotel_id: str, *, date: date, limit: int | None = None) -> Pages[models.HotelStayPage, models.HotelStay]:
+    def list_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
         """List the arrivals of a date.
 
         The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
@@ -1819,7 +2572,9 @@ class FrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
         return Pages(self._transport, call, models.HotelStayPage)
 
-    def list_departures(self, hotel_id: str, *, date: date, limit: int | None = None) -> Pages[models.HotelStayPage, models.HotelStay]:
+    def list_departures(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
         """List the departures of a date.
 
         The stays with this date of departure, one for each room. Early departures are included.
@@ -1832,7 +2587,9 @@ class FrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/departures", hotel_id), query={"date": date, "limit": limit})
         return Pages(self._transport, call, models.HotelStayPage)
 
-    def list_deposits(self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_deposits(
+        self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List unpaid deposits.
 
         Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
@@ -1858,7 +2615,9 @@ class FrontDesk(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/emergency-list.pdf", hotel_id)))
         return response.content
 
-    def list_in_house(self, hotel_id: str, *, date: date, limit: int | None = None) -> Pages[models.HotelStayPage, models.HotelStay]:
+    def list_in_house(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
         """List the in-house guests of a date.
 
         For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
@@ -1883,7 +2642,9 @@ class FrontDesk(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/night-audit", hotel_id)))
         return response.model(models.NightAudit)
 
-    def list_options(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_options(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List open options.
 
         The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
@@ -1896,7 +2657,9 @@ class FrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/options", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.ReservationPage)
 
-    def list_overdue_arrivals(self, hotel_id: str, *, date: date, limit: int | None = None) -> Pages[models.HotelStayPage, models.HotelStay]:
+    def list_overdue_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
         """List overdue arrivals.
 
         For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
@@ -1910,7 +2673,9 @@ class FrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
         return Pages(self._transport, call, models.HotelStayPage)
 
-    def list_payment_requests(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_payment_requests(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List unpaid payment links.
 
         Reservations with a `payment.open_request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
@@ -1922,7 +2687,9 @@ class FrontDesk(_Resource):
         call = Call("GET", path("/v1/hotels/{}/payment-requests", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.ReservationPage)
 
-    def list_register(self, hotel_id: str, *, from_: date, to: date, limit: int | None = None) -> Pages[models.RegisterEntryPage, models.RegisterEntry]:
+    def list_register(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> Pages[models.RegisterEntryPage, models.RegisterEntry]:
         """List the guest register.
 
         The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
@@ -1948,7 +2715,9 @@ class FrontDesk(_Resource):
         - `from_`: The first date of arrival
         - `to`: The last date of arrival, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/register.csv", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/register.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
@@ -1961,7 +2730,9 @@ class FrontDesk(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/tape-chart", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.TapeChart)
 
     def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -1971,10 +2742,14 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def check_in(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def check_in(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Check a guest in.
 
         Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
@@ -1982,7 +2757,14 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-in", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -1993,10 +2775,20 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def check_out(self, reservation_id: str, body: models.ReservationCheckOut | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def check_out(
+        self,
+        reservation_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Check a guest out.
 
         Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
@@ -2009,7 +2801,16 @@ class FrontDesk(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/check-out", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-out", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -2020,10 +2821,14 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def no_show(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def no_show(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mark a reservation as a no-show.
 
         For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
@@ -2031,10 +2836,19 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/no-show", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def send_keys(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> None:
+    def send_keys(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> None:
         """Send a guest the keys.
 
         Mails the hotel's text on keys and door codes (`mail_texts`) now, or once more. Otherwise it is mailed from two days before
@@ -2043,7 +2857,14 @@ class FrontDesk(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/reservations/{}/send-keys", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/send-keys", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class Groups(_Resource):
@@ -2080,18 +2901,35 @@ class Groups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def release_parked(self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None) -> None:
+    def release_parked(
+        self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None
+    ) -> None:
         """Release a parked row.
 
         Retries a parked row of a group's outbox, or drops it permanently.
 
         Scope: `cluster:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def recover(self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None) -> models.ClusterGroup:
+    def recover(
+        self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None
+    ) -> models.ClusterGroup:
         """Recover a group from one replica.
 
         For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
@@ -2100,7 +2938,14 @@ class Groups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/recover", service, shard), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/recover", service, shard),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterGroup)
 
     def unpin(self, service: str, shard: int, *, idempotency_key: str | None = None) -> models.ClusterBalancing:
@@ -2110,14 +2955,28 @@ class Groups(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/groups/{}/{}/unpin", service, shard), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/unpin", service, shard),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterBalancing)
 
 
 class Guests(_Resource):
     """Operations on guests."""
 
-    def list(self, hotel_id: str, *, q: str | None = None, in_register: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.GuestItemPage, models.GuestItem]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        q: str | None = None,
+        in_register: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.GuestItemPage, models.GuestItem]:
         """List or find guests.
 
         Without `q`, all guests by name. A page of a search can be short and still have a next page.
@@ -2129,17 +2988,27 @@ class Guests(_Resource):
         - `updated_since`: Only if changed or deleted at or after this instant, in the order of the changes. Not with `q` or `in_register`
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/guests", hotel_id), query={"q": q, "in_register": in_register, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/guests", hotel_id),
+            query={"q": q, "in_register": in_register, "updated_since": updated_since, "limit": limit},
+        )
         return Pages(self._transport, call, models.GuestItemPage)
 
-    def create(self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None) -> models.GuestRecord:
+    def create(
+        self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None
+    ) -> models.GuestRecord:
         """Add a guest.
 
         For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/guests", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/guests", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.GuestRecord)
 
     def get(self, hotel_id: str, guest_id: str) -> models.GuestRecord:
@@ -2152,17 +3021,29 @@ class Guests(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id)))
         return response.model(models.GuestRecord)
 
-    def update(self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None) -> models.GuestRecord:
+    def update(
+        self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None
+    ) -> models.GuestRecord:
         """Change a guest.
 
         The guest's reservations keep their own contact details, to which their mails are sent.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match)
+        )
         return response.model(models.GuestRecord)
 
-    def merge(self, hotel_id: str, guest_id: str, body: models.GuestMerge, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.GuestRecord:
+    def merge(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.GuestMerge,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestRecord:
         """Merge a duplicate into a guest.
 
         The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
@@ -2171,10 +3052,20 @@ class Guests(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/guests/{}/merge", hotel_id, guest_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/merge", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.GuestRecord)
 
-    def list_notes(self, hotel_id: str, guest_id: str, *, limit: int | None = None) -> Pages[models.GuestNotePage, models.GuestNote]:
+    def list_notes(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> Pages[models.GuestNotePage, models.GuestNote]:
         """List the notes about a guest.
 
         The oldest first.
@@ -2186,14 +3077,30 @@ class Guests(_Resource):
         call = Call("GET", path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id), query={"limit": limit})
         return Pages(self._transport, call, models.GuestNotePage)
 
-    def create_note(self, hotel_id: str, guest_id: str, body: models.NoteCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.GuestNote:
+    def create_note(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestNote:
         """Add a note about a guest.
 
         Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/guests/{}/notes", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.GuestNote)
 
     def delete_note(self, hotel_id: str, guest_id: str, note_id: str, *, if_match: str | None = None) -> None:
@@ -2203,7 +3110,9 @@ class Guests(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        self._transport.send(Call("DELETE", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match))
+        self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match)
+        )
 
     def get_note(self, hotel_id: str, guest_id: str, note_id: str) -> models.GuestNote:
         """Get a note about a guest.
@@ -2212,10 +3121,14 @@ class Guests(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id)))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id))
+        )
         return response.model(models.GuestNote)
 
-    def list_reservations(self, hotel_id: str, guest_id: str, *, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_reservations(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List the reservations of a guest.
 
         Those that the guest has made or has a room in, the latest check-out first.
@@ -2231,7 +3144,9 @@ class Guests(_Resource):
 class Hotels(_Resource):
     """Operations on hotels."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.HotelSummaryPage, models.HotelSummary]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.HotelSummaryPage, models.HotelSummary]:
         """List your hotels.
 
         Those that your token names, with any scope of a hotel. Sorted by id, including those that cannot be booked. Their settings are
@@ -2253,10 +3168,14 @@ class Hotels(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Hotel)
 
-    def import_all(self, body: Sequence[models.HotelCreate], *, idempotency_key: str | None = None) -> models.ImportResults:
+    def import_all(
+        self, body: Sequence[models.HotelCreate], *, idempotency_key: str | None = None
+    ) -> models.ImportResults:
         """Import hotels.
 
         Creates or updates the hotel with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
@@ -2265,7 +3184,9 @@ class Hotels(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/import"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/import"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ImportResults)
 
     def get(self, hotel_id: str) -> models.Hotel:
@@ -2278,7 +3199,9 @@ class Hotels(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}", hotel_id)))
         return response.model(models.Hotel)
 
-    def update(self, hotel_id: str, body: models.HotelUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.Hotel:
+    def update(
+        self, hotel_id: str, body: models.HotelUpdate, *, dry_run: bool | None = None, if_match: str | None = None
+    ) -> models.Hotel:
         """Change a hotel.
 
         Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name. New taxes also apply to the
@@ -2288,7 +3211,9 @@ class Hotels(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}", hotel_id), body=body, query={"dry_run": dry_run}, if_match=if_match)
+        )
         return response.model(models.Hotel)
 
     def close_lost_period(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
@@ -2299,7 +3224,11 @@ class Hotels(_Resource):
 
         Scope: `hotel:write` or `billing:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/lost-period/close", hotel_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/lost-period/close", hotel_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
 
     def report_missing_data(self, hotel_id: str, *, idempotency_key: str | None = None) -> None:
         """Report missing data.
@@ -2309,7 +3238,11 @@ class Hotels(_Resource):
 
         Scope: `hotel:write` or `billing:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/lost-period/report", hotel_id), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/lost-period/report", hotel_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
 
     def review_surge(self, hotel_id: str, body: models.SurgeReview, *, idempotency_key: str | None = None) -> None:
         """Review a surge of reservations.
@@ -2319,7 +3252,14 @@ class Hotels(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/surge/review", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/surge/review", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def get_tax_change(self, hotel_id: str) -> models.TaxChange:
         """Get the progress of a change of taxes.
@@ -2347,7 +3287,9 @@ class Housekeeping(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/head-counts", hotel_id), query={"date": date}))
         return response.model(models.HeadCounts)
 
-    def list_room_faults(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.RoomFaultPage, models.RoomFault]:
+    def list_room_faults(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.RoomFaultPage, models.RoomFault]:
         """List the faults of rooms.
 
         Those that are open, by the number of their room.
@@ -2359,14 +3301,23 @@ class Housekeeping(_Resource):
         call = Call("GET", path("/v1/hotels/{}/room-faults", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.RoomFaultPage)
 
-    def close_room_fault(self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None) -> None:
+    def close_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
         """Close a fault of a room.
 
         Without `desk:write`, only your own can be closed. Repeating it changes nothing.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/close-fault", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/close-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def get_minibar(self, hotel_id: str, room_id: str) -> models.Minibar:
         """Get the minibar of a room.
@@ -2378,40 +3329,82 @@ class Housekeeping(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/minibar", hotel_id, room_id)))
         return response.model(models.Minibar)
 
-    def reverse_minibar_line(self, hotel_id: str, room_id: str, line_number: int, body: models.MinibarReversal, *, idempotency_key: str | None = None) -> models.Minibar:
+    def reverse_minibar_line(
+        self,
+        hotel_id: str,
+        room_id: str,
+        line_number: int,
+        body: models.MinibarReversal,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.Minibar:
         """Reverse an article of a minibar.
 
         409 `not-reversible` unless its line is `reversible`. The front desk corrects others with `reverseFolioLine`.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/minibar/lines/{}/reverse", hotel_id, room_id, line_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/lines/{}/reverse", hotel_id, room_id, line_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Minibar)
 
-    def post_minibar(self, hotel_id: str, room_id: str, body: models.MinibarPosting, *, idempotency_key: str | None = None) -> models.Minibar:
+    def post_minibar(
+        self, hotel_id: str, room_id: str, body: models.MinibarPosting, *, idempotency_key: str | None = None
+    ) -> models.Minibar:
         """Post articles of a minibar.
 
         Charges them to a stay at their listed prices, all or none. Send an `Idempotency-Key`, so that a retry does not charge twice.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/minibar/post", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/minibar/post", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Minibar)
 
-    def report_room_fault(self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None) -> None:
+    def report_room_fault(
+        self, hotel_id: str, room_id: str, body: models.RoomFaultReport, *, idempotency_key: str | None = None
+    ) -> None:
         """Report a fault of a room.
 
         The front desk sees it among its tasks. The room stays on sale, and has at most 10 faults. Repeating it changes nothing.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/report-fault", hotel_id, room_id), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/report-fault", hotel_id, room_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
 
 class Invoices(_Resource):
     """Operations on invoices."""
 
-    def list(self, hotel_id: str, *, only_open: bool | None = None, from_: date | None = None, to: date | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.InvoicePage, models.Invoice]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        only_open: bool | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.InvoicePage, models.Invoice]:
         """List the invoices of a hotel.
 
         With their credit notes, the newest first; with `updated_since`, the latest change first.
@@ -2424,10 +3417,16 @@ class Invoices(_Resource):
         - `updated_since`: Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/invoices", hotel_id), query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/invoices", hotel_id),
+            query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
         return Pages(self._transport, call, models.InvoicePage)
 
-    def list_uninvoiced_reservations(self, hotel_id: str, *, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_uninvoiced_reservations(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List reservations without an invoice.
 
         Reservations that are over, and whose guests have charges that are not invoiced automatically: imported ones, those that ended
@@ -2452,7 +3451,9 @@ class Invoices(_Resource):
         response = self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
         return response.model(models.Invoice)
 
-    def cancel(self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Invoice:
+    def cancel(
+        self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Invoice:
         """Cancel an invoice with a credit note.
 
         Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
@@ -2460,7 +3461,14 @@ class Invoices(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/invoices/{}/credit-note", invoice_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/invoices/{}/credit-note", invoice_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
     def get_document(self, invoice_id: str) -> bytes:
@@ -2483,7 +3491,9 @@ class Invoices(_Resource):
         response = self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
         return response.text
 
-    def list_for_reservation(self, reservation_id: str, *, limit: int | None = None) -> Pages[models.InvoicePage, models.Invoice]:
+    def list_for_reservation(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> Pages[models.InvoicePage, models.Invoice]:
         """List the invoices of a reservation.
 
         With their credit notes, in the order of their issue.
@@ -2495,7 +3505,14 @@ class Invoices(_Resource):
         call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id), query={"limit": limit})
         return Pages(self._transport, call, models.InvoicePage)
 
-    def create(self, reservation_id: str, body: models.InvoiceCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Invoice:
+    def create(
+        self,
+        reservation_id: str,
+        body: models.InvoiceCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Invoice:
         """Issue an invoice.
 
         It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
@@ -2504,7 +3521,15 @@ class Invoices(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/invoices", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/invoices", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
     def get_uninvoiced_charges(self, reservation_id: str) -> models.UninvoicedCharges:
@@ -2522,7 +3547,9 @@ class Invoices(_Resource):
 class Moves(_Resource):
     """Operations on moves."""
 
-    def list(self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.ReplicaMovePage, models.ReplicaMove]:
+    def list(
+        self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.ReplicaMovePage, models.ReplicaMove]:
         """List moves.
 
         Newest first; old moves that have ended are dropped. A single node has none.
@@ -2533,7 +3560,9 @@ class Moves(_Resource):
         - `updated_since`: Only if their phase changed at or after this instant.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit}
+        )
         return Pages(self._transport, call, models.ReplicaMovePage)
 
     def create(self, body: models.ReplicaMoveCreate, *, idempotency_key: str | None = None) -> models.ReplicaMove:
@@ -2544,7 +3573,9 @@ class Moves(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ReplicaMove)
 
     def get(self, move_id: str) -> models.ReplicaMove:
@@ -2564,7 +3595,9 @@ class Moves(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ReplicaMove)
 
 
@@ -2593,7 +3626,14 @@ class Nodes(_Resource):
         response = self._transport.send(Call("GET", path("/v1/cluster/nodes/{}", node)))
         return response.model(models.ClusterNode)
 
-    def decommission(self, node: str, body: models.NodeDrain | None = None, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.NodeDrainResult:
+    def decommission(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
         """Remove a node permanently.
 
         Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
@@ -2603,10 +3643,25 @@ class Nodes(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/decommission", node), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/decommission", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.NodeDrainResult)
 
-    def drain(self, node: str, body: models.NodeDrain | None = None, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.NodeDrainResult:
+    def drain(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
         """Drain a node.
 
         Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
@@ -2617,7 +3672,15 @@ class Nodes(_Resource):
 
         - `dry_run`: Only return the plan
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/drain", node), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/drain", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.NodeDrainResult)
 
     def kill(self, node: str, *, idempotency_key: str | None = None) -> None:
@@ -2628,7 +3691,9 @@ class Nodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key())
+        )
 
     def start(self, node: str, *, idempotency_key: str | None = None) -> None:
         """Start a node that was killed.
@@ -2637,7 +3702,9 @@ class Nodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key())
+        )
 
     def uncordon(self, node: str, *, idempotency_key: str | None = None) -> models.ClusterNode:
         """Let a node take replicas again.
@@ -2646,14 +3713,35 @@ class Nodes(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterNode)
 
 
 class Offers(_Resource):
     """Operations on offers."""
 
-    def list(self, hotel_id: str, *, check_in: date, check_out: date, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None, reservation_id: str | None = None, stay_id: str | None = None, promo_code: str | None = None, extras: str | None = None, override_restrictions: bool | None = None, include_sold_out: bool | None = None, block_id: str | None = None, company_id: str | None = None, limit: int | None = None) -> Pages[models.OfferPage, models.Offer]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        check_in: date,
+        check_out: date,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+        reservation_id: str | None = None,
+        stay_id: str | None = None,
+        promo_code: str | None = None,
+        extras: str | None = None,
+        override_restrictions: bool | None = None,
+        include_sold_out: bool | None = None,
+        block_id: str | None = None,
+        company_id: str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
         One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
@@ -2676,10 +3764,40 @@ class Offers(_Resource):
         - `company_id`: For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/offers", hotel_id), query={"check_in": check_in, "check_out": check_out, "guests": guests, "adults": adults, "children": children, "rooms": rooms, "reservation_id": reservation_id, "stay_id": stay_id, "promo_code": promo_code, "extras": extras, "override_restrictions": override_restrictions, "include_sold_out": include_sold_out, "block_id": block_id, "company_id": company_id, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/offers", hotel_id),
+            query={
+                "check_in": check_in,
+                "check_out": check_out,
+                "guests": guests,
+                "adults": adults,
+                "children": children,
+                "rooms": rooms,
+                "reservation_id": reservation_id,
+                "stay_id": stay_id,
+                "promo_code": promo_code,
+                "extras": extras,
+                "override_restrictions": override_restrictions,
+                "include_sold_out": include_sold_out,
+                "block_id": block_id,
+                "company_id": company_id,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.OfferPage)
 
-    def list_night_prices(self, hotel_id: str, *, from_: date, to: date, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None) -> Pages[models.HotelNightPage, models.HotelNight]:
+    def list_night_prices(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+    ) -> Pages[models.HotelNightPage, models.HotelNight]:
         """List the lowest prices of a hotel by night.
 
         One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because all of them are
@@ -2692,7 +3810,11 @@ class Offers(_Resource):
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         - `rooms`: The number of rooms, all of one room type.
         """
-        call = Call("GET", path("/v1/hotels/{}/prices", hotel_id), query={"from": from_, "to": to, "guests": guests, "adults": adults, "children": children, "rooms": rooms})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/prices", hotel_id),
+            query={"from": from_, "to": to, "guests": guests, "adults": adults, "children": children, "rooms": rooms},
+        )
         return Pages(self._transport, call, models.HotelNightPage)
 
 
@@ -2714,7 +3836,20 @@ class PaymentSettings(_Resource):
 class Payments(_Resource):
     """Operations on payments."""
 
-    def list(self, *, reservation_id: str | None = None, hotel_id: str | None = None, status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"] | str | None = None, needs_attention: bool | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.PaymentPage, models.Payment]:
+    def list(
+        self,
+        *,
+        reservation_id: str | None = None,
+        hotel_id: str | None = None,
+        status: Literal[
+            "processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded", "voided"
+        ]
+        | str
+        | None = None,
+        needs_attention: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.PaymentPage, models.Payment]:
         """List payments.
 
         Newest first: your own, those of your hotels, or all for an administrator.
@@ -2728,7 +3863,18 @@ class Payments(_Resource):
         - `updated_since`: Only if changed at or after this instant. Without `reservation_id`, the latest change then comes first.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/payments"), query={"reservation_id": reservation_id, "hotel_id": hotel_id, "status": status, "needs_attention": needs_attention, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/payments"),
+            query={
+                "reservation_id": reservation_id,
+                "hotel_id": hotel_id,
+                "status": status,
+                "needs_attention": needs_attention,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.PaymentPage)
 
     def create(self, body: models.PaymentCreate, *, idempotency_key: str | None = None) -> models.Payment:
@@ -2754,7 +3900,9 @@ class Payments(_Resource):
 
         Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/payments"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Payment)
 
     def get(self, payment_id: str) -> models.Payment:
@@ -2767,7 +3915,9 @@ class Payments(_Resource):
         response = self._transport.send(Call("GET", path("/v1/payments/{}", payment_id)))
         return response.model(models.Payment)
 
-    def cancel(self, payment_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    def cancel(
+        self, payment_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Payment:
         """Cancel an open payment.
 
         Abandons a payment that is `processing` or `requires_action`, so that another card can be used at once. Waits up to nine
@@ -2777,10 +3927,24 @@ class Payments(_Resource):
 
         Scope: `payments:write`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/cancel", payment_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/cancel", payment_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    def decide_dispute(self, payment_id: str, body: models.DisputeDecision, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    def decide_dispute(
+        self,
+        payment_id: str,
+        body: models.DisputeDecision,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Decide an imported dispute.
 
         For staff of the hotel and administrators. The bank does not report to this server about a payment that was imported, so
@@ -2789,10 +3953,25 @@ class Payments(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/decide-dispute", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/decide-dispute", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    def move_credit(self, payment_id: str, body: models.CreditMove, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    def move_credit(
+        self,
+        payment_id: str,
+        body: models.CreditMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Move credit to another reservation.
 
         For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method `moved_credit`, or
@@ -2801,7 +3980,15 @@ class Payments(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/move-credit", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/move-credit", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
     def get_receipt(self, payment_id: str) -> bytes:
@@ -2815,7 +4002,14 @@ class Payments(_Resource):
         response = self._transport.send(Call("GET", path("/v1/payments/{}/receipt.pdf", payment_id)))
         return response.content
 
-    def void_payment(self, payment_id: str, body: models.PaymentVoid, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    def void_payment(
+        self,
+        payment_id: str,
+        body: models.PaymentVoid,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Void a payment.
 
         For staff of the hotel and administrators. Takes back a payment that was entered by mistake and has no refund, with
@@ -2824,10 +4018,25 @@ class Payments(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/void", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/void", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    def charge_saved_card(self, reservation_id: str, body: models.SavedCardCharge | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def charge_saved_card(
+        self,
+        reservation_id: str,
+        body: models.SavedCardCharge | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Charge the saved card.
 
         After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
@@ -2839,10 +4048,25 @@ class Payments(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/charge", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/charge", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def send_link(self, reservation_id: str, body: models.PaymentLinkCreate | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def send_link(
+        self,
+        reservation_id: str,
+        body: models.PaymentLinkCreate | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Mail the guest a payment link.
 
         At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
@@ -2850,7 +4074,15 @@ class Payments(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/payment-link", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/payment-link", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -2869,7 +4101,9 @@ class Photos(_Resource):
         call = Call("GET", path("/v1/hotels/{}/photos", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.HotelPhotoPage)
 
-    def create(self, hotel_id: str, body: models.HotelPhotoCreate, *, idempotency_key: str | None = None) -> models.HotelPhoto:
+    def create(
+        self, hotel_id: str, body: models.HotelPhotoCreate, *, idempotency_key: str | None = None
+    ) -> models.HotelPhoto:
         """Add a photo to a hotel.
 
         It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A hotel has at
@@ -2877,7 +4111,11 @@ class Photos(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/photos", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/hotels/{}/photos", hotel_id), body=body, idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.HotelPhoto)
 
     def delete(self, hotel_id: str, photo_id: str, *, if_match: str | None = None) -> None:
@@ -2899,21 +4137,27 @@ class Photos(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id)))
         return response.model(models.HotelPhoto)
 
-    def update(self, hotel_id: str, photo_id: str, body: models.HotelPhotoUpdate, *, if_match: str | None = None) -> models.HotelPhoto:
+    def update(
+        self, hotel_id: str, photo_id: str, body: models.HotelPhotoUpdate, *, if_match: str | None = None
+    ) -> models.HotelPhoto:
         """Change a photo.
 
         Its description, its room type, or its place among the photos of the hotel.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match)
+        )
         return response.model(models.HotelPhoto)
 
 
 class Privacy(_Resource):
     """Operations on privacy."""
 
-    def erase_personal_data(self, body: models.PrivacyRequest, *, idempotency_key: str | None = None) -> models.PrivacyErasure:
+    def erase_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyErasure:
         """Erase a person's data.
 
         Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews. This cannot be
@@ -2922,10 +4166,14 @@ class Privacy(_Resource):
 
         Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/privacy/erasures"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/privacy/erasures"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyErasure)
 
-    def export_personal_data(self, body: models.PrivacyRequest, *, idempotency_key: str | None = None) -> models.PrivacyExport:
+    def export_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyExport:
         """Export a person's data.
 
         Managers get the person's guest records and reservations at their hotels, with payments and reviews. Administrators get those
@@ -2934,7 +4182,9 @@ class Privacy(_Resource):
 
         Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/privacy/exports"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/privacy/exports"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyExport)
 
 
@@ -2953,14 +4203,24 @@ class PromotionCodes(_Resource):
         call = Call("GET", path("/v1/hotels/{}/promotion-codes", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.PromotionPage)
 
-    def create(self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Promotion:
+    def create(
+        self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Promotion:
         """Add a promotion code.
 
         The code must be new, and is its id. A hotel has at most 100.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/promotion-codes", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/promotion-codes", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Promotion)
 
     def delete(self, hotel_id: str, promo_code: str, *, if_match: str | None = None) -> None:
@@ -2970,7 +4230,9 @@ class PromotionCodes(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        self._transport.send(Call("DELETE", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match))
+        self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match)
+        )
 
     def get(self, hotel_id: str, promo_code: str) -> models.Promotion:
         """Get a promotion code.
@@ -2982,21 +4244,27 @@ class PromotionCodes(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code)))
         return response.model(models.Promotion)
 
-    def update(self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None) -> models.Promotion:
+    def update(
+        self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None
+    ) -> models.Promotion:
         """Change a promotion code.
 
         To replace `percent` by `amount`, or the other way round, set the old one to null.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/promotion-codes/{}", hotel_id, promo_code), body=body, if_match=if_match)
+        )
         return response.model(models.Promotion)
 
 
 class RatePlans(_Resource):
     """Operations on rate plans."""
 
-    def list(self, hotel_id: str, room_type_id: str, *, limit: int | None = None) -> Pages[models.HotelRatePlanPage, models.HotelRatePlan]:
+    def list(
+        self, hotel_id: str, room_type_id: str, *, limit: int | None = None
+    ) -> Pages[models.HotelRatePlanPage, models.HotelRatePlan]:
         """List the rate plans of a room type.
 
         Including those that are off sale.
@@ -3005,17 +4273,35 @@ class RatePlans(_Resource):
 
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit}
+        )
         return Pages(self._transport, call, models.HotelRatePlanPage)
 
-    def create(self, hotel_id: str, room_type_id: str, body: models.HotelRatePlanCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.HotelRatePlan:
+    def create(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.HotelRatePlanCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRatePlan:
         """Add a rate plan.
 
         Its name must differ from those of the other rate plans of the room type that are on sale.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types/{}/rate-plans", hotel_id, room_type_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.HotelRatePlan)
 
     def delete(self, hotel_id: str, room_type_id: str, rate_plan_id: str, *, if_match: str | None = None) -> None:
@@ -3025,7 +4311,13 @@ class RatePlans(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        self._transport.send(Call("DELETE", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id), if_match=if_match))
+        self._transport.send(
+            Call(
+                "DELETE",
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                if_match=if_match,
+            )
+        )
 
     def get(self, hotel_id: str, room_type_id: str, rate_plan_id: str) -> models.HotelRatePlan:
         """Get a rate plan.
@@ -3034,10 +4326,21 @@ class RatePlans(_Resource):
 
         Scope: `hotel:read` or `hotel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id)))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
+        )
         return response.model(models.HotelRatePlan)
 
-    def update(self, hotel_id: str, room_type_id: str, rate_plan_id: str, body: models.HotelRatePlanUpdate, *, dry_run: bool | None = None, if_match: str | None = None) -> models.HotelRatePlan:
+    def update(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        rate_plan_id: str,
+        body: models.HotelRatePlanUpdate,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+    ) -> models.HotelRatePlan:
         """Change a rate plan.
 
         It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
@@ -3046,14 +4349,24 @@ class RatePlans(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the rate plan as it would be
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id), body=body, query={"dry_run": dry_run}, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/hotels/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+            )
+        )
         return response.model(models.HotelRatePlan)
 
 
 class Refunds(_Resource):
     """Operations on refunds."""
 
-    def list_receipts(self, payment_id: str, *, limit: int | None = None) -> Pages[models.RefundReceiptPage, models.RefundReceipt]:
+    def list_receipts(
+        self, payment_id: str, *, limit: int | None = None
+    ) -> Pages[models.RefundReceiptPage, models.RefundReceipt]:
         """List the refund receipts of a payment.
 
         A refund that succeeds gets a refund receipt with a number of its own. It is no tax document. If the bank returns the
@@ -3073,10 +4386,19 @@ class Refunds(_Resource):
 
         Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/payments/{}/refund-receipts/{}/refund-receipt.pdf", payment_id, number)))
+        response = self._transport.send(
+            Call("GET", path("/v1/payments/{}/refund-receipts/{}/refund-receipt.pdf", payment_id, number))
+        )
         return response.content
 
-    def create(self, payment_id: str, body: models.RefundCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Refund:
+    def create(
+        self,
+        payment_id: str,
+        body: models.RefundCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Refund:
         """Refund a payment.
 
         For staff of the hotel and administrators. A refund pays out the payer's credit. One that exceeds the credit needs
@@ -3085,10 +4407,20 @@ class Refunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/refunds", payment_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds", payment_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Refund)
 
-    def retry(self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Refund:
+    def retry(
+        self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Refund:
         """Retry a refund that failed.
 
         For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
@@ -3097,10 +4429,25 @@ class Refunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Refund)
 
-    def settle(self, payment_id: str, refund_id: str, body: models.RefundSettle, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Payment:
+    def settle(
+        self,
+        payment_id: str,
+        refund_id: str,
+        body: models.RefundSettle,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Settle a refund that failed.
 
         For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
@@ -3108,14 +4455,24 @@ class Refunds(_Resource):
 
         Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
 
 class Reports(_Resource):
     """Operations on reports."""
 
-    def get_performance(self, hotel_id: str, *, from_: date, to: date) -> Pages[models.PerformanceDayPage, models.PerformanceDay]:
+    def get_performance(
+        self, hotel_id: str, *, from_: date, to: date
+    ) -> Pages[models.PerformanceDayPage, models.PerformanceDay]:
         """Get occupancy and revenue by day.
 
         At most 732 days, past or future, on one page.
@@ -3138,7 +4495,9 @@ class Reports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reports/performance.csv", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/performance.csv", hotel_id), query={"from": from_, "to": to})
+        )
         return response.text
 
     def get_receivables(self, hotel_id: str) -> models.ReceivablesReport:
@@ -3163,10 +4522,20 @@ class Reports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/summary", hotel_id), query={"from": from_, "to": to})
+        )
         return response.model(models.ReportSummary)
 
-    def get_summary_csv(self, hotel_id: str, *, from_: date, to: date, table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"] | None = None) -> str:
+    def get_summary_csv(
+        self,
+        hotel_id: str,
+        *,
+        from_: date,
+        to: date,
+        table: Literal["overview", "room_types", "sources", "taxes", "tourist_taxes", "payments", "countries", "days"]
+        | None = None,
+    ) -> str:
         """Get the sums of a period as CSV.
 
         One table of the summary report.
@@ -3177,7 +4546,13 @@ class Reports(_Resource):
         - `to`: The last night, included
         - `table`: The table. The default is `overview`
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary.csv", hotel_id), query={"from": from_, "to": to, "table": table}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/reports/summary.csv", hotel_id),
+                query={"from": from_, "to": to, "table": table},
+            )
+        )
         return response.text
 
     def get_document(self, hotel_id: str, *, from_: date, to: date) -> bytes:
@@ -3190,14 +4565,23 @@ class Reports(_Resource):
         - `from_`: The first night
         - `to`: The last night, included
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to}))
+        response = self._transport.send(
+            Call("GET", path("/v1/hotels/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to})
+        )
         return response.content
 
 
 class ReservationMessages(_Resource):
     """Operations on reservation messages."""
 
-    def create(self, reservation_id: str, body: models.ReservationMessageCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ReservationMessage:
+    def create(
+        self,
+        reservation_id: str,
+        body: models.ReservationMessageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationMessage:
         """Write to a guest.
 
         Sends an email with a text, an invoice or both. Replies go to the hotel's address. The history of the reservation lists it
@@ -3206,7 +4590,15 @@ class ReservationMessages(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/messages", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/messages", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationMessage)
 
     def get(self, reservation_id: str, message_id: str) -> models.ReservationMessage:
@@ -3216,14 +4608,18 @@ class ReservationMessages(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/messages/{}", reservation_id, message_id)))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/messages/{}", reservation_id, message_id))
+        )
         return response.model(models.ReservationMessage)
 
 
 class ReservationNotes(_Resource):
     """Operations on reservation notes."""
 
-    def list(self, reservation_id: str, *, limit: int | None = None) -> Pages[models.ReservationNotePage, models.ReservationNote]:
+    def list(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> Pages[models.ReservationNotePage, models.ReservationNote]:
         """List the notes of a reservation.
 
         For staff, the oldest first. They include the reasons for overriding restrictions and for reinstating it.
@@ -3235,14 +4631,29 @@ class ReservationNotes(_Resource):
         call = Call("GET", path("/v1/reservations/{}/notes", reservation_id), query={"limit": limit})
         return Pages(self._transport, call, models.ReservationNotePage)
 
-    def create(self, reservation_id: str, body: models.NoteCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.ReservationNote:
+    def create(
+        self,
+        reservation_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationNote:
         """Add a note to a reservation.
 
         For colleagues: guests do not see it. A reservation has at most 100 notes.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/notes", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/notes", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationNote)
 
     def get(self, reservation_id: str, note_id: str) -> models.ReservationNote:
@@ -3259,7 +4670,22 @@ class ReservationNotes(_Resource):
 class Reservations(_Resource):
     """Operations on reservations."""
 
-    def list_for_hotel(self, hotel_id: str, *, date_type: Literal["arrival", "stay", "booking"] | None = None, from_: date | None = None, to: date | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, source: str | None = None, company_id: str | None = None, block_id: str | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list_for_hotel(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List the reservations of a hotel.
 
         All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation.
@@ -3276,10 +4702,26 @@ class Reservations(_Resource):
         - `updated_since`: Only if changed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/reservations", hotel_id), query={"date_type": date_type, "from": from_, "to": to, "status": status, "source": source, "company_id": company_id, "block_id": block_id, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/reservations", hotel_id),
+            query={
+                "date_type": date_type,
+                "from": from_,
+                "to": to,
+                "status": status,
+                "source": source,
+                "company_id": company_id,
+                "block_id": block_id,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.ReservationPage)
 
-    def book_for_guest(self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
+    def book_for_guest(
+        self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Book for a guest.
 
         For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
@@ -3291,10 +4733,30 @@ class Reservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/reservations", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/reservations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def get_csv_for_hotel(self, hotel_id: str, *, date_type: Literal["arrival", "stay", "booking"] | None = None, from_: date | None = None, to: date | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, source: str | None = None, company_id: str | None = None, block_id: str | None = None) -> str:
+    def get_csv_for_hotel(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+    ) -> str:
         """Get the reservations of a hotel as CSV.
 
         One file with all items of `listHotelReservations`, and a row for each.
@@ -3309,10 +4771,31 @@ class Reservations(_Resource):
         - `company_id`: Only of this company
         - `block_id`: Only pick-ups of this block
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/reservations.csv", hotel_id), query={"date_type": date_type, "from": from_, "to": to, "status": status, "source": source, "company_id": company_id, "block_id": block_id}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/reservations.csv", hotel_id),
+                query={
+                    "date_type": date_type,
+                    "from": from_,
+                    "to": to,
+                    "status": status,
+                    "source": source,
+                    "company_id": company_id,
+                    "block_id": block_id,
+                },
+            )
+        )
         return response.text
 
-    def import_all(self, hotel_id: str, body: models.ReservationImport, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ReservationImportResult:
+    def import_all(
+        self,
+        hotel_id: str,
+        body: models.ReservationImport,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationImportResult:
         """Import reservations.
 
         For managers. Takes the export of a portal or of another program, or a file with the columns `reference`, `check_in`,
@@ -3328,10 +4811,30 @@ class Reservations(_Resource):
 
         - `dry_run`: If true, nothing changes: the response is the result that the import would have
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/reservations/import", hotel_id), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/reservations/import", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ReservationImportResult)
 
-    def list(self, *, hotel_id: str | None = None, status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str | None = None, check_in_from: date | None = None, check_in_to: date | None = None, reference: str | None = None, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.ReservationPage, models.Reservation]:
+    def list(
+        self,
+        *,
+        hotel_id: str | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        check_in_from: date | None = None,
+        check_in_to: date | None = None,
+        reference: str | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.ReservationPage, models.Reservation]:
         """List reservations.
 
         Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
@@ -3347,7 +4850,19 @@ class Reservations(_Resource):
         - `updated_since`: Only if changed at or after this instant. The list is then in the order of the last changes: with `hotel_id` the latest comes last, and without it first. Your own list with a `reference` keeps its order
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/reservations"), query={"hotel_id": hotel_id, "status": status, "check_in_from": check_in_from, "check_in_to": check_in_to, "reference": reference, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/reservations"),
+            query={
+                "hotel_id": hotel_id,
+                "status": status,
+                "check_in_from": check_in_from,
+                "check_in_to": check_in_to,
+                "reference": reference,
+                "updated_since": updated_since,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.ReservationPage)
 
     def create(self, body: models.ReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
@@ -3361,7 +4876,9 @@ class Reservations(_Resource):
 
         Scope: `reservations:write`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/reservations"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Reservation)
 
     def find(self, body: models.ReservationFind, *, idempotency_key: str | None = None) -> None:
@@ -3370,7 +4887,9 @@ class Reservations(_Resource):
         If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a minute. The
         response is the same if there is none. 422 if the number has a typing error.
         """
-        self._transport.send(Call("POST", path("/v1/reservations/find"), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/reservations/find"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     def get(self, reservation_id: str, *, key: str | None = None) -> models.Reservation:
         """Get a reservation.
@@ -3384,14 +4903,18 @@ class Reservations(_Resource):
         response = self._transport.send(Call("GET", path("/v1/reservations/{}", reservation_id), query={"key": key}))
         return response.model(models.Reservation)
 
-    def update(self, reservation_id: str, body: models.ReservationUpdate, *, if_match: str | None = None) -> models.Reservation:
+    def update(
+        self, reservation_id: str, body: models.ReservationUpdate, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Change guest details or special requests.
 
         A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/reservations/{}", reservation_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/reservations/{}", reservation_id), body=body, if_match=if_match)
+        )
         return response.model(models.Reservation)
 
     def get_calendar(self, reservation_id: str, *, key: str | None = None) -> str:
@@ -3403,10 +4926,19 @@ class Reservations(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/calendar.ics", reservation_id), query={"key": key}))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/calendar.ics", reservation_id), query={"key": key})
+        )
         return response.text
 
-    def cancel(self, reservation_id: str, body: models.ReservationCancel | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def cancel(
+        self,
+        reservation_id: str,
+        body: models.ReservationCancel | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Cancel a reservation.
 
         A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
@@ -3417,7 +4949,15 @@ class Reservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/cancel", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/cancel", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def withdraw_change(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -3427,10 +4967,20 @@ class Reservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/change", reservation_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/change", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def change(self, reservation_id: str, body: models.ReservationChange, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def change(
+        self,
+        reservation_id: str,
+        body: models.ReservationChange,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Change the stay.
 
         To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
@@ -3446,10 +4996,26 @@ class Reservations(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the cost of the change
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/change", reservation_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/change", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def confirm(self, reservation_id: str, body: models.ReservationConfirm | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def confirm(
+        self,
+        reservation_id: str,
+        body: models.ReservationConfirm | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Confirm a reservation without a payment.
 
         For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
@@ -3461,7 +5027,15 @@ class Reservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/confirm", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/confirm", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def get_confirmation(self, reservation_id: str, *, key: str | None = None) -> bytes:
@@ -3474,20 +5048,44 @@ class Reservations(_Resource):
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key}))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key})
+        )
         return response.content
 
-    def extend_deposit(self, reservation_id: str, body: models.DepositExtend, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def extend_deposit(
+        self,
+        reservation_id: str,
+        body: models.DepositExtend,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Extend the time to pay a deposit.
 
         Gives the unpaid deposit of a confirmed reservation another due date. It sends no mail.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/extend-deposit", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/extend-deposit", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def extend_option(self, reservation_id: str, body: models.OptionExtend, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def extend_option(
+        self,
+        reservation_id: str,
+        body: models.OptionExtend,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Extend an option.
 
         Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
@@ -3495,10 +5093,20 @@ class Reservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/extend-option", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/extend-option", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def list_history(self, reservation_id: str, *, limit: int | None = None) -> Pages[models.HistoryEntryPage, models.HistoryEntry]:
+    def list_history(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> Pages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
         For staff: events, who caused them, and colleagues' notes and emails, in chronological order.
@@ -3520,7 +5128,9 @@ class Reservations(_Resource):
         """
         self._transport.send(Call("DELETE", path("/v1/reservations/{}/links", reservation_id), if_match=if_match))
 
-    def send_link(self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def send_link(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mail the guest a new link.
 
         Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For the
@@ -3528,10 +5138,24 @@ class Reservations(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/links", reservation_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/links", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def reinstate(self, reservation_id: str, body: models.CorrectionReason | None = None, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def reinstate(
+        self,
+        reservation_id: str,
+        body: models.CorrectionReason | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Reinstate a cancelled reservation.
 
         It is confirmed again on its former terms and prices, until its check-out time and if its rooms are free. Restrictions do not
@@ -3542,7 +5166,15 @@ class Reservations(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/reinstate", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/reinstate", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -3570,7 +5202,9 @@ class Reviews(_Resource):
         response = self._transport.send(Call("GET", path("/v1/reservations/{}/review", reservation_id)))
         return response.model(models.Review)
 
-    def set_for_reservation(self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None) -> None:
+    def set_for_reservation(
+        self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None
+    ) -> None:
         """Review a stay.
 
         Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
@@ -3578,7 +5212,9 @@ class Reviews(_Resource):
 
         Scope: `reservations:write`.
         """
-        self._transport.send(Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match))
+        self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)
+        )
 
     def list_pending(self, *, limit: int | None = None) -> Pages[models.ReviewPage, models.Review]:
         """List the reviews that wait for a decision.
@@ -3619,7 +5255,9 @@ class Reviews(_Resource):
 
         Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reviews/{}/publish", review_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/reviews/{}/publish", review_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Review)
 
     def reject(self, review_id: str, body: models.ReviewReject, *, idempotency_key: str | None = None) -> models.Review:
@@ -3629,7 +5267,14 @@ class Reviews(_Resource):
 
         Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reviews/{}/reject", review_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reviews/{}/reject", review_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Review)
 
 
@@ -3648,14 +5293,29 @@ class RoomTypes(_Resource):
         call = Call("GET", path("/v1/hotels/{}/room-types", hotel_id), query={"limit": limit})
         return Pages(self._transport, call, models.HotelRoomTypePage)
 
-    def create(self, hotel_id: str, body: models.HotelRoomTypeCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.HotelRoomType:
+    def create(
+        self,
+        hotel_id: str,
+        body: models.HotelRoomTypeCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.HotelRoomType:
         """Add a room type.
 
         With its rate plans. The `ETag` is the version of the hotel.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/room-types", hotel_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/room-types", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.HotelRoomType)
 
     def get(self, hotel_id: str, room_type_id: str) -> models.HotelRoomType:
@@ -3668,21 +5328,27 @@ class RoomTypes(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id)))
         return response.model(models.HotelRoomType)
 
-    def update(self, hotel_id: str, room_type_id: str, body: models.HotelRoomTypeUpdate, *, if_match: str | None = None) -> models.HotelRoomType:
+    def update(
+        self, hotel_id: str, room_type_id: str, body: models.HotelRoomTypeUpdate, *, if_match: str | None = None
+    ) -> models.HotelRoomType:
         """Change a room type.
 
         A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match)
+        )
         return response.model(models.HotelRoomType)
 
 
 class Rooms(_Resource):
     """Operations on rooms."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.RoomPage, models.Room]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.RoomPage, models.Room]:
         """List the rooms.
 
         By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
@@ -3693,7 +5359,9 @@ class Rooms(_Resource):
         - `updated_since`: Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return Pages(self._transport, call, models.RoomPage)
 
     def create(self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None) -> models.Room:
@@ -3703,7 +5371,9 @@ class Rooms(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/rooms", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/rooms", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Room)
 
     def delete(self, hotel_id: str, room_id: str, *, if_match: str | None = None) -> None:
@@ -3725,14 +5395,18 @@ class Rooms(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id)))
         return response.model(models.Room)
 
-    def update(self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None) -> models.Room:
+    def update(
+        self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
+    ) -> models.Room:
         """Change a room.
 
         Its type can change under the same conditions under which it can be removed.
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/hotels/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match)
+        )
         return response.model(models.Room)
 
     def get_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
@@ -3745,14 +5419,22 @@ class Rooms(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id)))
         return response.model(models.RoomCalendarLink)
 
-    def replace_calendar_link(self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None) -> models.RoomCalendarLink:
+    def replace_calendar_link(
+        self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None
+    ) -> models.RoomCalendarLink:
         """Replace the address of a room's calendar feed.
 
         The earlier address stops working, and so does the earlier `calendar_url` of each of its feeds.
 
         Scope: `feeds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/calendar-link", hotel_id, room_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.RoomCalendarLink)
 
     def get_calendar(self, hotel_id: str, room_id: str, *, key: str | None = None, feed_id: str | None = None) -> str:
@@ -3764,20 +5446,38 @@ class Rooms(_Resource):
         - `key`: The secret in the address of the feed
         - `feed_id`: The feed of the portal that reads it, as in that feed's `calendar_url`
         """
-        response = self._transport.send(Call("GET", path("/v1/hotels/{}/rooms/{}/calendar.ics", hotel_id, room_id), query={"key": key, "feed_id": feed_id}))
+        response = self._transport.send(
+            Call(
+                "GET",
+                path("/v1/hotels/{}/rooms/{}/calendar.ics", hotel_id, room_id),
+                query={"key": key, "feed_id": feed_id},
+            )
+        )
         return response.text
 
-    def set_condition(self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None) -> models.Room:
+    def set_condition(
+        self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None
+    ) -> models.Room:
         """Set the condition of a room.
 
         For housekeepers, receptionists and managers.
 
         Scope: `rooms:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/hotels/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PUT", path("/v1/hotels/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match)
+        )
         return response.model(models.Room)
 
-    def create_outage(self, hotel_id: str, room_id: str, body: models.RoomOutageCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Room:
+    def create_outage(
+        self,
+        hotel_id: str,
+        room_id: str,
+        body: models.RoomOutageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Room:
         """Take a room out of order.
 
         Each night takes one room of the inventory, and the room's stays get other rooms. A sold-out night becomes overbooked,
@@ -3786,7 +5486,15 @@ class Rooms(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/rooms/{}/outages", hotel_id, room_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/rooms/{}/outages", hotel_id, room_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Room)
 
     def end_outage(self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None) -> models.Room:
@@ -3796,14 +5504,18 @@ class Rooms(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/hotels/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/hotels/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night), if_match=if_match)
+        )
         return response.model(models.Room)
 
 
 class Sales(_Resource):
     """Operations on sales."""
 
-    def list(self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.SalePage, models.Sale]:
+    def list(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.SalePage, models.Sale]:
         """List the sales without a booking.
 
         The latest first, including those that were reversed.
@@ -3813,7 +5525,9 @@ class Sales(_Resource):
         - `updated_since`: Only if made or reversed at or after this instant, in the order of the changes
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/sales", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return Pages(self._transport, call, models.SalePage)
 
     def create(self, hotel_id: str, body: models.SaleCreate, *, idempotency_key: str | None = None) -> models.Sale:
@@ -3824,7 +5538,9 @@ class Sales(_Resource):
 
         Scope: `billing:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/sales", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/hotels/{}/sales", hotel_id), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Sale)
 
     def get(self, hotel_id: str, sale_number: int) -> models.Sale:
@@ -3837,7 +5553,9 @@ class Sales(_Resource):
         response = self._transport.send(Call("GET", path("/v1/hotels/{}/sales/{}", hotel_id, sale_number)))
         return response.model(models.Sale)
 
-    def reverse(self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None) -> models.Sale:
+    def reverse(
+        self, hotel_id: str, sale_number: int, body: models.SaleReverse, *, idempotency_key: str | None = None
+    ) -> models.Sale:
         """Reverse a sale without a booking.
 
         Takes back all its lines and its payment on the present business day. Staff returns any money by hand. Repeating it changes
@@ -3845,14 +5563,41 @@ class Sales(_Resource):
 
         Scope: `refunds:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/sales/{}/reverse", hotel_id, sale_number), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/sales/{}/reverse", hotel_id, sale_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Sale)
 
 
 class Search(_Resource):
     """Operations on search."""
 
-    def list_hotels(self, *, city: str | None = None, near: str | None = None, radius_km: float | None = None, check_in: date | None = None, check_out: date | None = None, guests: int | None = None, adults: int | None = None, children: str | None = None, rooms: int | None = None, min_price: int | None = None, max_price: int | None = None, stars: str | None = None, amenities: str | None = None, free_cancellation: bool | None = None, count: bool | None = None, sort: Literal["recommended", "price", "rating", "distance"] | None = None, limit: int | None = None) -> Pages[models.HotelList, models.HotelItem]:
+    def list_hotels(
+        self,
+        *,
+        city: str | None = None,
+        near: str | None = None,
+        radius_km: float | None = None,
+        check_in: date | None = None,
+        check_out: date | None = None,
+        guests: int | None = None,
+        adults: int | None = None,
+        children: str | None = None,
+        rooms: int | None = None,
+        min_price: int | None = None,
+        max_price: int | None = None,
+        stars: str | None = None,
+        amenities: str | None = None,
+        free_cancellation: bool | None = None,
+        count: bool | None = None,
+        sort: Literal["recommended", "price", "rating", "distance"] | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.HotelList, models.HotelItem]:
         """List hotels of a place.
 
         With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
@@ -3877,7 +5622,29 @@ class Search(_Resource):
         - `sort`: The sort order. The default is `recommended`.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/search/hotels"), query={"city": city, "near": near, "radius_km": radius_km, "check_in": check_in, "check_out": check_out, "guests": guests, "adults": adults, "children": children, "rooms": rooms, "min_price": min_price, "max_price": max_price, "stars": stars, "amenities": amenities, "free_cancellation": free_cancellation, "count": count, "sort": sort, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/search/hotels"),
+            query={
+                "city": city,
+                "near": near,
+                "radius_km": radius_km,
+                "check_in": check_in,
+                "check_out": check_out,
+                "guests": guests,
+                "adults": adults,
+                "children": children,
+                "rooms": rooms,
+                "min_price": min_price,
+                "max_price": max_price,
+                "stars": stars,
+                "amenities": amenities,
+                "free_cancellation": free_cancellation,
+                "count": count,
+                "sort": sort,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.HotelList)
 
     def get_hotel_profile(self, hotel_id: str) -> models.HotelProfile:
@@ -3892,7 +5659,9 @@ class Search(_Resource):
 class SecurityLog(_Resource):
     """Operations on security log."""
 
-    def list_for_hotel(self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
+    def list_for_hotel(
+        self, hotel_id: str, *, kind: str | None = None, actor: str | None = None, limit: int | None = None
+    ) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
         """Get the security log of a hotel.
 
         The entries that name it, newest first: money that went out, lowered prices, roles, exports, and reads of many guests' data. `getStaff`
@@ -3904,10 +5673,14 @@ class SecurityLog(_Resource):
         - `actor`: Only actions of this user, OAuth client or service
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/hotels/{}/security-log", hotel_id), query={"kind": kind, "actor": actor, "limit": limit})
+        call = Call(
+            "GET", path("/v1/hotels/{}/security-log", hotel_id), query={"kind": kind, "actor": actor, "limit": limit}
+        )
         return Pages(self._transport, call, models.SecurityEntryPage)
 
-    def list(self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
+    def list(
+        self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None
+    ) -> Pages[models.SecurityEntryPage, models.SecurityEntry]:
         """Get the security log.
 
         Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds and charges of saved cards, newest
@@ -3920,7 +5693,9 @@ class SecurityLog(_Resource):
         - `user_id`: Only entries about this account
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/security-log"), query={"kind": kind, "actor": actor, "user_id": user_id, "limit": limit})
+        call = Call(
+            "GET", path("/v1/security-log"), query={"kind": kind, "actor": actor, "user_id": user_id, "limit": limit}
+        )
         return Pages(self._transport, call, models.SecurityEntryPage)
 
 
@@ -4001,14 +5776,23 @@ class SigningKeys(_Resource):
 class Staff(_Resource):
     """Operations on staff."""
 
-    def invite(self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None) -> models.Invitation:
+    def invite(
+        self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
+    ) -> models.Invitation:
         """Invite somebody to the staff of a hotel.
 
         By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
 
         Scope: `staff:write`.
         """
-        response = self._transport.send(Call("POST", path("/v1/hotels/{}/invitations", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/invitations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invitation)
 
     def revoke_invitation(self, hotel_id: str, email: str) -> None:
@@ -4074,7 +5858,16 @@ class Staff(_Resource):
 class Stays(_Resource):
     """Operations on stays."""
 
-    def list(self, hotel_id: str, *, status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None, room_number: str | None = None, check_out: date | None = None, check_in: date | None = None, limit: int | None = None) -> Pages[models.HotelStayPage, models.HotelStay]:
+    def list(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None,
+        room_number: str | None = None,
+        check_out: date | None = None,
+        check_in: date | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.HotelStayPage, models.HotelStay]:
         """List stays by status and room.
 
         One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
@@ -4088,10 +5881,27 @@ class Stays(_Resource):
         - `check_in`: Only with this check-in date, for the other statuses. By default the hotel's business date.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/hotels/{}/stays", hotel_id), query={"status": status, "room_number": room_number, "check_out": check_out, "check_in": check_in, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/hotels/{}/stays", hotel_id),
+            query={
+                "status": status,
+                "room_number": room_number,
+                "check_out": check_out,
+                "check_in": check_in,
+                "limit": limit,
+            },
+        )
         return Pages(self._transport, call, models.HotelStayPage)
 
-    def add(self, reservation_id: str, body: models.ReservationStaysCreate, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def add(
+        self,
+        reservation_id: str,
+        body: models.ReservationStaysCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Add rooms.
 
         For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
@@ -4101,10 +5911,27 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays", reservation_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    def cancel(self, reservation_id: str, stay_id: str, body: models.StayCancel | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def cancel(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.StayCancel | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Cancel one room.
 
         The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
@@ -4115,7 +5942,16 @@ class Stays(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the cost
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def undo_check_in(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -4125,17 +5961,28 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def check_in(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def check_in(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Check one room in.
 
         Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def undo_check_out(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -4146,10 +5993,21 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def check_out(self, reservation_id: str, stay_id: str, body: models.ReservationCheckOut | None = None, *, dry_run: bool | None = None, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def check_out(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Check one room out.
 
         Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
@@ -4159,7 +6017,16 @@ class Stays(_Resource):
 
         - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), body=body, query={"dry_run": dry_run}, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def undo_no_show(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -4170,17 +6037,28 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def no_show(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def no_show(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mark one room as a no-show.
 
         Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def get_registration(self, reservation_id: str, stay_id: str) -> models.RegistrationForm:
@@ -4191,10 +6069,14 @@ class Stays(_Resource):
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id)))
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id))
+        )
         return response.model(models.RegistrationForm)
 
-    def set_registration(self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None) -> models.RegistrationForm:
+    def set_registration(
+        self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None
+    ) -> models.RegistrationForm:
         """Fill in the registration form of a stay.
 
         Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
@@ -4202,17 +6084,33 @@ class Stays(_Resource):
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
         return response.model(models.RegistrationForm)
 
-    def reinstate(self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def reinstate(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Reinstate one cancelled room.
 
         Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/reinstate", reservation_id, stay_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/reinstate", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     def release_room(self, reservation_id: str, stay_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -4222,10 +6120,14 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match))
+        response = self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
-    def assign_room(self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None) -> models.Reservation:
+    def assign_room(
+        self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None
+    ) -> models.Reservation:
         """Put a stay into a room.
 
         The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
@@ -4233,10 +6135,22 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call(
+                "PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match
+            )
+        )
         return response.model(models.Reservation)
 
-    def swap_rooms(self, reservation_id: str, stay_id: str, body: models.RoomSwap, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.Reservation:
+    def swap_rooms(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.RoomSwap,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Swap the rooms of two stays.
 
         Both move or neither, each as with `assignRoom`, so no spare room is needed. The response, `If-Match` and `ETag` are those of the
@@ -4244,7 +6158,15 @@ class Stays(_Resource):
 
         Scope: `desk:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/stays/{}/swap-rooms", reservation_id, stay_id), body=body, if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/swap-rooms", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -4286,7 +6208,9 @@ class StripeAccounts(_Resource):
 class Templates(_Resource):
     """Operations on templates."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.TemplateSummaryPage, models.TemplateSummary]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.TemplateSummaryPage, models.TemplateSummary]:
         """Templates.
 
         Sorted by name, including built-in templates.
@@ -4355,7 +6279,9 @@ class TestClocks(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/test-clocks"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/test-clocks"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.TestClock)
 
     def delete(self, hotel_id: str) -> None:
@@ -4378,7 +6304,9 @@ class TestClocks(_Resource):
         response = self._transport.send(Call("GET", path("/v1/test-clocks/{}", hotel_id)))
         return response.model(models.TestClock)
 
-    def advance(self, hotel_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None) -> models.TestClock:
+    def advance(
+        self, hotel_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None
+    ) -> models.TestClock:
         """Advance a test clock.
 
         Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
@@ -4386,7 +6314,14 @@ class TestClocks(_Resource):
 
         Scope: `hotel:write` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/test-clocks/{}/advance", hotel_id), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/test-clocks/{}/advance", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.TestClock)
 
 
@@ -4403,7 +6338,9 @@ class Upgrades(_Resource):
         response = self._transport.send(Call("GET", path("/v1/cluster/upgrade")))
         return response.model(models.ClusterUpgrade)
 
-    def begin(self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None) -> models.ClusterUpgradePlan:
+    def begin(
+        self, body: models.ClusterUpgradeBegin, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterUpgradePlan:
         """Begin an upgrade.
 
         Checks the cluster, and sets a barrier in each group whose rules change. These groups refuse changes until their nodes run the
@@ -4414,7 +6351,15 @@ class Upgrades(_Resource):
 
         - `dry_run`: Only check, and return the plan
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/upgrade"), body=body, query={"dry_run": dry_run}, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/upgrade"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.ClusterUpgradePlan)
 
     def cancel(self, *, idempotency_key: str | None = None) -> models.ClusterUpgrade:
@@ -4425,14 +6370,18 @@ class Upgrades(_Resource):
 
         Scope: `cluster:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/cluster/upgrade/cancel"), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ClusterUpgrade)
 
 
 class Users(_Resource):
     """Operations on users."""
 
-    def list(self, *, updated_since: datetime | None = None, limit: int | None = None) -> Pages[models.UserPage, models.User]:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> Pages[models.UserPage, models.User]:
         """List accounts.
 
         Sorted by email address. More than 20 accounts within an hour need a recent sign-in, and are in the security log.
@@ -4450,7 +6399,9 @@ class Users(_Resource):
 
         The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
         """
-        response = self._transport.send(Call("POST", path("/v1/users"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/users"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Registration)
 
     def close_me(self, body: models.UserClose, *, if_match: str | None = None) -> None:
@@ -4513,7 +6464,14 @@ class Users(_Resource):
 
         Scope: `profile`.
         """
-        self._transport.send(Call("POST", path("/v1/users/me/invitations/accept"), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/me/invitations/accept"),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def change_password(self, body: models.PasswordChange, *, if_match: str | None = None) -> models.User:
         """Change your password.
@@ -4532,21 +6490,32 @@ class Users(_Resource):
 
         Scope: `profile`.
         """
-        self._transport.send(Call("POST", path("/v1/users/me/verification"), idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/users/me/verification"), idempotency_key=idempotency_key or new_key())
+        )
 
     def request_password_reset(self, body: models.PasswordResetCreate, *, idempotency_key: str | None = None) -> None:
         """Request a password reset.
 
         The response does not reveal whether the address has an account.
         """
-        self._transport.send(Call("POST", path("/v1/users/password-reset"), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/users/password-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     def confirm_password_reset(self, body: models.PasswordResetConfirm, *, idempotency_key: str | None = None) -> None:
         """Set a new password.
 
         Requires the token of a link from a mail. It works once.
         """
-        self._transport.send(Call("POST", path("/v1/users/password-reset/confirm"), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/password-reset/confirm"),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def set_roles(self, body: models.UserRolesUpdate, *, if_match: str | None = None) -> models.User:
         """Set roles.
@@ -4567,14 +6536,18 @@ class Users(_Resource):
 
         Scope: `cluster:manage`.
         """
-        self._transport.send(Call("POST", path("/v1/users/second-factor-reset"), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/users/second-factor-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     def verify_email(self, body: models.EmailVerify, *, idempotency_key: str | None = None) -> None:
         """Verify an email address.
 
         Requires the token of a link from a mail. It works once.
         """
-        self._transport.send(Call("POST", path("/v1/users/verify-email"), body=body, idempotency_key=idempotency_key or new_key()))
+        self._transport.send(
+            Call("POST", path("/v1/users/verify-email"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     def get(self, user_id: str) -> models.User:
         """Get an account.
@@ -4602,7 +6575,9 @@ class WebhookEndpoints(_Resource):
         call = Call("GET", path("/v1/webhook-endpoints"), query={"limit": limit})
         return Pages(self._transport, call, models.WebhookEndpointPage)
 
-    def create(self, body: models.WebhookEndpointCreate, *, idempotency_key: str | None = None) -> models.WebhookEndpoint:
+    def create(
+        self, body: models.WebhookEndpointCreate, *, idempotency_key: str | None = None
+    ) -> models.WebhookEndpoint:
         """Create a webhook endpoint.
 
         Events that happen from now on are posted to the URL, as in `GET /v1/events`, with a header
@@ -4613,7 +6588,9 @@ class WebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.WebhookEndpoint)
 
     def delete(self, endpoint_id: str, *, if_match: str | None = None) -> None:
@@ -4635,17 +6612,27 @@ class WebhookEndpoints(_Resource):
         response = self._transport.send(Call("GET", path("/v1/webhook-endpoints/{}", endpoint_id)))
         return response.model(models.WebhookEndpoint)
 
-    def update(self, endpoint_id: str, body: models.WebhookEndpointUpdate, *, if_match: str | None = None) -> models.WebhookEndpoint:
+    def update(
+        self, endpoint_id: str, body: models.WebhookEndpointUpdate, *, if_match: str | None = None
+    ) -> models.WebhookEndpoint:
         """Change a webhook endpoint.
 
         Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match))
+        response = self._transport.send(
+            Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match)
+        )
         return response.model(models.WebhookEndpoint)
 
-    def list_deliveries(self, endpoint_id: str, *, status: Literal["pending", "succeeded", "failed"] | str | None = None, limit: int | None = None) -> Pages[models.WebhookDeliveryPage, models.WebhookDelivery]:
+    def list_deliveries(
+        self,
+        endpoint_id: str,
+        *,
+        status: Literal["pending", "succeeded", "failed"] | str | None = None,
+        limit: int | None = None,
+    ) -> Pages[models.WebhookDeliveryPage, models.WebhookDelivery]:
         """List deliveries to a webhook endpoint.
 
         Those of the newest events first, with their attempts, for 30 days.
@@ -4655,10 +6642,14 @@ class WebhookEndpoints(_Resource):
         - `status`: Only with this status.
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/webhook-endpoints/{}/deliveries", endpoint_id), query={"status": status, "limit": limit})
+        call = Call(
+            "GET", path("/v1/webhook-endpoints/{}/deliveries", endpoint_id), query={"status": status, "limit": limit}
+        )
         return Pages(self._transport, call, models.WebhookDeliveryPage)
 
-    def replay_delivery(self, endpoint_id: str, event_id: str, *, idempotency_key: str | None = None) -> models.WebhookDelivery:
+    def replay_delivery(
+        self, endpoint_id: str, event_id: str, *, idempotency_key: str | None = None
+    ) -> models.WebhookDelivery:
         """Deliver an event again.
 
         For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
@@ -4666,10 +6657,18 @@ class WebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/deliveries/{}/replay", endpoint_id, event_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/webhook-endpoints/{}/deliveries/{}/replay", endpoint_id, event_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.WebhookDelivery)
 
-    def rotate_secret(self, endpoint_id: str, *, if_match: str | None = None, idempotency_key: str | None = None) -> models.WebhookEndpoint:
+    def rotate_secret(
+        self, endpoint_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.WebhookEndpoint:
         """Rotate the secret of a webhook endpoint.
 
         The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
@@ -4677,7 +6676,14 @@ class WebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/rotate-secret", endpoint_id), if_match=if_match, idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/webhook-endpoints/{}/rotate-secret", endpoint_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.WebhookEndpoint)
 
     def test(self, endpoint_id: str, *, idempotency_key: str | None = None) -> models.WebhookDelivery:
@@ -4688,7 +6694,11 @@ class WebhookEndpoints(_Resource):
 
         Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `stays:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `connections:write` or `exports:read` or `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/webhook-endpoints/{}/test", endpoint_id), idempotency_key=idempotency_key or new_key()))
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/webhook-endpoints/{}/test", endpoint_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
         return response.model(models.WebhookDelivery)
 
 

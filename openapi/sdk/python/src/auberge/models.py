@@ -1191,6 +1191,10 @@ class ClusterVacuum(Model):
     """
     Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
     """
+    set_aside: list[str]
+    """
+    Folders with damaged files that may still have the data, each with its node. Delete them yourself
+    """
 
 
 class CompanyAllocation(Model):
@@ -3886,13 +3890,29 @@ class LostPeriod(Model):
     """
     Whether the payments have been compared with the bank. The differences are findings.
     """
+    data_lost: bool
+    """
+    `false` if the server may only have been off. Then enter the work that was done on paper.
+    """
     days_open_until: datetime | None = None
     """
     No business day closes before this time, unless the period is closed. Absent once it has passed.
     """
+    documents_paused: bool
+    """
+    Whether invoices and receipts wait, because later numbers may have been issued.
+    """
     ended_at: datetime
     """
     When work went on.
+    """
+    held_charge_reservation_ids: list[str]
+    """
+    The reservations whose saved cards are charged when the period is closed.
+    """
+    last_invoice_number: str | None = None
+    """
+    The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
     """
     portals_caught_up: bool
     """
@@ -5076,6 +5096,10 @@ class RefundCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    allow_overdraft: bool | None = None
+    """
+    Confirms a payout of more cash than the cash book has.
+    """
     amount: int | None = None
     """
     In minor units of the payment's currency; by default all that is left.
@@ -5690,6 +5714,10 @@ class ReservationCancel(Model):
         extra="forbid",
     )
     fee: Money | None = None
+    refund_at_day_end: bool | None = None
+    """
+    For the hotel: the refund to a card waits for the end of the business day, so that a mistake can be reinstated without it.
+    """
 
 
 class ReservationChange(Model):
@@ -6921,6 +6949,10 @@ class StayCancel(Model):
         extra="forbid",
     )
     fee: Money | None = None
+    refund_at_day_end: bool | None = None
+    """
+    As for `cancelReservation`.
+    """
 
 
 class StayCreate(Model):
@@ -8692,6 +8724,10 @@ class CashEntryCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    allow_overdraft: bool | None = None
+    """
+    Confirms a `tip_payout` of more than the tips that are owed.
+    """
     amount: int
     """
     In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
@@ -11451,6 +11487,7 @@ class NightAuditTask(Model):
             "missing_invoice",
             "keys_withheld",
             "unsent_mail",
+            "keys_exposed",
         ]
         | str
     )
@@ -11558,6 +11595,10 @@ class OAuthClient(Model):
     created_at: datetime
     """
     When the client was created.
+    """
+    creator_id: str | None = None
+    """
+    The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the hotel.
     """
     grant_types: list[
         Literal[
@@ -11957,10 +11998,10 @@ class PaymentRequest(Model):
     """
     The currency code (ISO 4217).
     """
-    reason: Literal["staff", "no_card", "charge_failed", "authentication_required", "not_agreed"] | str
+    reason: Literal["staff", "no_card", "charge_failed", "authentication_required", "not_agreed", "outage"] | str
     """
     Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
-    to a charge of this amount.
+    to a charge of this amount. With `outage` the guest has not been asked: staff has to check whether it was paid while the server was down.
     """
 
 
@@ -13660,9 +13701,9 @@ class UninvoicedPayer(Model):
     - `total`: Their sum.
     """
 
-    missing_detail: Literal["hotel_vat_id", "buyer_address"] | str | None = None
+    missing_detail: Literal["hotel_vat_id", "buyer_address", "hotel_taxes"] | str | None = None
     """
-    A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+    A detail that an invoice needs: the hotel's `vat_id`, the address of its buyer, or the hotel's `taxes` or `without_vat`.
     """
     payer: Payer
     simplified_total_max: Money | None = None
@@ -16037,6 +16078,10 @@ class HotelUpdate(Model):
     Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
     amount is the same without it. It applies to the fees that are posted from then on.
     """
+    without_vat: bool | None = None
+    """
+    Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
+    """
 
 
 class Invoice(Model):
@@ -16131,6 +16176,10 @@ class Invoice(Model):
     """
     Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
     """
+    tax_document: bool
+    """
+    `false` for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+    """
     test: bool
     """
     Whether it is marked as a test. Tests have their own series of numbers.
@@ -16151,7 +16200,7 @@ class InvoiceCreate(Model):
     """
     An invoice to issue.
 
-    - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
+    - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, up to the limit of the hotel's country.
     - `payer`: The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
     are invoiced on its account.
     """
@@ -16173,6 +16222,10 @@ class InvoiceCreate(Model):
     """
     The days until the rest is due; by default 0, or the hotel's `payment_days` for a buyer with a `vat_id`. With 0, it
     stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    """
+    plain_bill: bool | None = None
+    """
+    Issues a plain bill, which is no tax document and needs no buyer.
     """
     prepaid_amount: int | None = None
     """
@@ -16227,7 +16280,7 @@ class NightAudit(Model):
     """
     The decisions that the past business days have left to staff.
 
-    - `lost_period`: Present after a restore or a recovery, until it is closed or for 30 days.
+    - `lost_period`: Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
     """
 
     channel_message_count: int
@@ -16251,6 +16304,10 @@ class NightAudit(Model):
     """
     By night, from today on.
     """
+    partly_numbered_room_type_ids: list[str]
+    """
+    The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+    """
     surge_reservation_ids: list[str]
     """
     The reservations of a surge, the oldest first: visitors have made unusually many in one day, with neither a payment nor a card.
@@ -16259,6 +16316,10 @@ class NightAudit(Model):
     tasks: list[NightAuditTask]
     """
     By kind.
+    """
+    untaxed_from: date_aliased | None = None
+    """
+    The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no automatic invoice.
     """
 
 
@@ -16450,7 +16511,7 @@ class Payment(Model):
     receipt_number: str | None = None
     """
     `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
-    new series begins: `R-20270601093000-000001`.
+    new series begins: `R-20270601093000-000001`. Test receipts begin with `TEST-`. After an outage, the number can come later.
     """
     refund_receipts: list[RefundReceipt]
     """
@@ -17847,6 +17908,10 @@ class Hotel(Model):
     """
     Values of the location that do not fit the coordinates. Omitted if there are none.
     """
+    without_vat: bool | None = None
+    """
+    Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
+    """
 
 
 class HotelCreate(Model):
@@ -18055,6 +18120,10 @@ class HotelCreate(Model):
     """
     Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
     amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
+    """
+    without_vat: bool | None = None
+    """
+    Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice. An import that lacks it keeps the stored value.
     """
 
 

@@ -46,6 +46,7 @@ export type ProblemCode =
   | "last-operator"
   | "line-reference-taken"
   | "link-replaced"
+  | "lost-period-open"
   | "method-not-allowed"
   | "no-client-secret"
   | "no-place"
@@ -1000,6 +1001,17 @@ export class ClientsResource extends Resource {
    */
   revokeForHotel(hotelId: string, clientId: string, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/hotels/${hotelId}/clients/${clientId}` }, options);
+  }
+
+  /**
+   * Take over a client of a hotel.
+   *
+   * You become its `creator_id`, so that it goes on working when its creator leaves.
+   *
+   * Scope: `staff:write`.
+   */
+  takeOverHotel(hotelId: string, clientId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/clients/${clientId}/take-over`, takesKey: true }, options);
   }
 }
 
@@ -2367,13 +2379,25 @@ export class HotelsResource extends Resource {
   /**
    * Close the lost period.
    *
-   * Confirms that the changes of the night audit's `lost_period` have been entered again. The business days that are over then close
-   * for good. Without a lost period it changes nothing.
+   * Confirms that the changes of the night audit's `lost_period` have been entered. The business days that are over then close for
+   * good, and the cards that have waited are charged. With `data_lost`, it needs `hotel:write`. Without a lost period it changes nothing.
    *
-   * Scope: `hotel:write` or `hotel:manage`.
+   * Scope: `hotel:write` or `billing:write` or `hotel:manage`.
    */
   closeLostPeriod(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
     return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/lost-period/close`, takesKey: true }, options);
+  }
+
+  /**
+   * Report missing data.
+   *
+   * States that the night audit's `lost_period` was not only an outage, as when an earlier disk was put back. Invoices and receipts
+   * begin a new series of numbers. Enter the missing data, and then close the period. Without a lost period it changes nothing.
+   *
+   * Scope: `hotel:write` or `billing:write` or `hotel:manage`.
+   */
+  reportMissingData(hotelId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/hotels/${hotelId}/lost-period/report`, takesKey: true }, options);
   }
 
   /**
@@ -4066,7 +4090,8 @@ export class StaffResource extends Resource {
   /**
    * Remove a member of staff.
    *
-   * The user is signed out. Nobody can remove themselves: 409 `own-role`.
+   * The user is signed out, and the clients that they have made are revoked, unless somebody has taken them over. If the hotel's `email` is
+   * theirs, it is removed. Nobody can remove themselves: 409 `own-role`.
    *
    * Scope: `staff:write`.
    */
@@ -4231,6 +4256,17 @@ export class StaysResource extends Resource {
    */
   setRegistration(reservationId: string, stayId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
     return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration`, body }, options);
+  }
+
+  /**
+   * Reinstate one cancelled room.
+   *
+   * Like `reinstateReservation`, for a room that `cancelStay` has cancelled. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  reinstate(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/reinstate`, takesKey: true }, options);
   }
 
   /**

@@ -1539,6 +1539,10 @@ export type CashEntry = {
  */
 export type CashEntryCreate = {
     /**
+     * Confirms a `tip_payout` of more than the tips that are owed.
+     */
+    allow_overdraft?: boolean;
+    /**
      * In minor units of the hotel's currency. For a `count`, all cash in the drawer; for others, more than 0.
      */
     amount: number;
@@ -3432,6 +3436,10 @@ export type ClusterVacuum = {
      * Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
      */
     postponed: Array<string>;
+    /**
+     * Folders with damaged files that may still have the data, each with its node. Delete them yourself
+     */
+    set_aside: Array<string>;
 };
 
 /**
@@ -7731,6 +7739,10 @@ export type Hotel = {
      * Values of the location that do not fit the coordinates. Omitted if there are none.
      */
     warnings?: Array<HotelWarning>;
+    /**
+     * Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
+     */
+    without_vat?: boolean;
 };
 
 /**
@@ -7957,6 +7969,10 @@ export type HotelCreate = {
      * amount is the same without it. It applies to the fees that are posted from then on. An import that lacks it keeps the stored value.
      */
     vat_on_fees?: boolean;
+    /**
+     * Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice. An import that lacks it keeps the stored value.
+     */
+    without_vat?: boolean;
 };
 
 /**
@@ -9179,6 +9195,10 @@ export type HotelUpdate = {
      * amount is the same without it. It applies to the fees that are posted from then on.
      */
     vat_on_fees?: boolean;
+    /**
+     * Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
+     */
+    without_vat?: boolean;
 };
 
 /**
@@ -9490,6 +9510,10 @@ export type Invoice = {
      */
     simplified: boolean;
     /**
+     * `false` for a plain bill, whose PDF states no VAT, and whose number is of a series of its own.
+     */
+    tax_document: boolean;
+    /**
      * Whether it is marked as a test. Tests have their own series of numbers.
      */
     test: boolean;
@@ -9544,7 +9568,7 @@ export type InvoiceAddressUpdateOrNull = {
 /**
  * An invoice to issue.
  *
- * - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, which is also possible after an erasure.
+ * - `buyer`: The company or person that it is addressed to. Without one it is `simplified`, up to the limit of the hotel's country.
  * - `payer`: The booker or a guest, whose charges it has; by default the payer of the `line_numbers`, or else the booker. The charges of a company
  * are invoiced on its account.
  */
@@ -9564,6 +9588,10 @@ export type InvoiceCreate = {
      * stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
      */
     payment_days?: number;
+    /**
+     * Issues a plain bill, which is no tax document and needs no buyer.
+     */
+    plain_bill?: boolean;
     /**
      * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
      */
@@ -9594,9 +9622,9 @@ export type InvoiceCreatedEvent = {
 };
 
 /**
- * A detail that an invoice needs: the hotel's `vat_id`, or the address of its buyer.
+ * A detail that an invoice needs: the hotel's `vat_id`, the address of its buyer, or the hotel's `taxes` or `without_vat`.
  */
-export type InvoiceDetail = 'hotel_vat_id' | 'buyer_address' | (string & {});
+export type InvoiceDetail = 'hotel_vat_id' | 'buyer_address' | 'hotel_taxes' | (string & {});
 
 /**
  * The object after the event.
@@ -10056,13 +10084,29 @@ export type LostPeriod = {
      */
     bank_caught_up: boolean;
     /**
+     * `false` if the server may only have been off. Then enter the work that was done on paper.
+     */
+    data_lost: boolean;
+    /**
      * No business day closes before this time, unless the period is closed. Absent once it has passed.
      */
     days_open_until?: string;
     /**
+     * Whether invoices and receipts wait, because later numbers may have been issued.
+     */
+    documents_paused: boolean;
+    /**
      * When work went on.
      */
     ended_at: string;
+    /**
+     * The reservations whose saved cards are charged when the period is closed.
+     */
+    held_charge_reservation_ids: Array<string>;
+    /**
+     * The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
+     */
+    last_invoice_number?: string;
     /**
      * Whether the portals and calendar feeds have been read again.
      */
@@ -10311,7 +10355,7 @@ export type NextAction = {
 /**
  * The decisions that the past business days have left to staff.
  *
- * - `lost_period`: Present after a restore or a recovery, until it is closed or for 30 days.
+ * - `lost_period`: Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
  */
 export type NightAudit = {
     /**
@@ -10336,6 +10380,10 @@ export type NightAudit = {
      */
     overbookings: Array<Overbooking>;
     /**
+     * The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
+     */
+    partly_numbered_room_type_ids: Array<string>;
+    /**
      * The reservations of a surge, the oldest first: visitors have made unusually many in one day, with neither a payment nor a card.
      * Decide about them with `reviewSurge`.
      */
@@ -10344,6 +10392,10 @@ export type NightAudit = {
      * By kind.
      */
     tasks: Array<NightAuditTask>;
+    /**
+     * The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no automatic invoice.
+     */
+    untaxed_from?: string;
 };
 
 /**
@@ -10366,7 +10418,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | 'unexplained_refund' | 'portal_amount' | 'virtual_card' | 'missing_invoice' | 'keys_withheld' | 'unsent_mail' | (string & {});
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | 'dispute' | 'outdated_invoice' | 'unexplained_refund' | 'portal_amount' | 'virtual_card' | 'missing_invoice' | 'keys_withheld' | 'unsent_mail' | 'keys_exposed' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -10599,6 +10651,10 @@ export type OAuthClient = {
      * When the client was created.
      */
     created_at: string;
+    /**
+     * The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the hotel.
+     */
+    creator_id?: string;
     /**
      * Grant types that the client can use.
      */
@@ -11261,7 +11317,7 @@ export type Payment = {
     payment_method_name?: string;
     /**
      * `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
-     * new series begins: `R-20270601093000-000001`.
+     * new series begins: `R-20270601093000-000001`. Test receipts begin with `TEST-`. After an outage, the number can come later.
      */
     receipt_number?: string;
     /**
@@ -11569,9 +11625,9 @@ export type PaymentRequest = {
 
 /**
  * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
- * to a charge of this amount.
+ * to a charge of this amount. With `outage` the guest has not been asked: staff has to check whether it was paid while the server was down.
  */
-export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed' | (string & {});
+export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed' | 'outage' | (string & {});
 
 /**
  * The guest has to authenticate a payment (3-D Secure).
@@ -12639,6 +12695,10 @@ export type Refund = {
  */
 export type RefundCreate = {
     /**
+     * Confirms a payout of more cash than the cash book has.
+     */
+    allow_overdraft?: boolean;
+    /**
      * In minor units of the payment's currency; by default all that is left.
      */
     amount?: number;
@@ -13668,6 +13728,10 @@ export type Reservation = {
  */
 export type ReservationCancel = {
     fee?: Money;
+    /**
+     * For the hotel: the refund to a card waits for the end of the business day, so that a mistake can be reinstated without it.
+     */
+    refund_at_day_end?: boolean;
 };
 
 /**
@@ -15836,6 +15900,10 @@ export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housek
  */
 export type StayCancel = {
     fee?: Money;
+    /**
+     * As for `cancelReservation`.
+     */
+    refund_at_day_end?: boolean;
 };
 
 /**

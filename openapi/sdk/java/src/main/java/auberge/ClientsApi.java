@@ -186,7 +186,7 @@ public final class ClientsApi {
     /**
      * Take over a client of a hotel.
      *
-     * You become its {@code created_by}, so that it goes on working when its creator leaves.
+     * You become its {@code creator_id}, so that it goes on working when its creator leaves.
      *
      * Scope: {@code staff:write}.
      */

@@ -13,7 +13,7 @@ public final class OAuthClient {
 
     @JsonProperty("created_at") private Instant createdAt;
 
-    @JsonProperty("created_by") private String createdBy;
+    @JsonProperty("creator_id") private String creatorId;
 
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
 
@@ -61,13 +61,13 @@ public final class OAuthClient {
      * The user who has created it or taken it over. A hotel's client is revoked when this user no longer manages the
      * hotel.
      */
-    public String createdBy() {
-        return createdBy;
+    public String creatorId() {
+        return creatorId;
     }
 
-    /** Sets {@link #createdBy()}. */
-    public OAuthClient createdBy(String createdBy) {
-        this.createdBy = createdBy;
+    /** Sets {@link #creatorId()}. */
+    public OAuthClient creatorId(String creatorId) {
+        this.creatorId = creatorId;
         return this;
     }
 
