@@ -194,7 +194,7 @@ async fn a_cancellation_at_the_bank_shows_that_a_recent_disk_was_put_back() {
     let booking = book(&server, "ann@guest.example").await;
     let image = take_image(&mut server).await;
     let path = format!("/v1/reservations/{}/cancel", text(&booking["id"]));
-    server.booker().await.post(&path, &json!({})).await.expect(200);
+    server.admin().await.post(&path, &json!({})).await.expect(200);
     server.wait_until_outboxes_empty().await;
     let path = format!("/v1/customers/{}", text(&mark(&bank).await["id"]));
     put_back(&mut server, &image);

@@ -5,8 +5,8 @@ use contracts::payments::{
     Refundable, RequestRefund, RetryRefund, SettleRefund, VoidPayment,
 };
 use contracts::reservations::{
-    AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, MoveCredit, PaymentOpening, PrepareRefund,
-    PreparedRefund, RecordPayment, Refusal, ReverseLine, StartPayment,
+    AwaitPaymentApplied, BeyondCredit, CashRefusal, GetHotel, GetReservation, MoveCredit, PaymentOpening,
+    PrepareRefund, PreparedRefund, RecordPayment, Refusal, ReverseLine, StartPayment,
 };
 use domain::{PaymentId, RefundId, ReservationId};
 use edge::ClientAddress;
@@ -130,14 +130,48 @@ pub async fn refund(
             )) => return outcome,
             refused => {
                 for (reservation, line) in discounts {
-                    let reversal = ReverseLine { reservation, line, reason: None, expect: None };
-                    client
-                        .call(&call.part(&format!("reversal {line}")), reversal)
+                    take_back_discount(client, call, request.payment, reservation, line)
                         .await
                         .map_err(RefundFailure::Reservations)?;
                 }
                 return refused;
             }
+        }
+    }
+}
+
+/// Reverses the discount of a refund that was refused, unless a colleague's refund has paid its credit out meanwhile.
+async fn take_back_discount(
+    client: &Client,
+    call: &Call,
+    payment: PaymentId,
+    reservation: ReservationId,
+    line: u32,
+) -> Result<(), Failure<Refusal>> {
+    if let Ok(found) = client.call(&call.preliminary(), GetPayment { payment }).await {
+        await_folio(
+            client,
+            call,
+            reservation,
+            payment,
+            found.amount.map_or(0, |paid| paid.amount) - found.refunded,
+        )
+        .await;
+    }
+    // Each round follows another change of the reservation, and the call has a deadline.
+    loop {
+        let found = client.call(&call.preliminary(), GetReservation { reservation }).await?;
+        if found
+            .folio
+            .line(line)
+            .is_none_or(|discount| found.totals_of(discount.payer).credit < -discount.amount)
+        {
+            return Ok(());
+        }
+        let reversal = ReverseLine { reservation, line, reason: None, expect: Some(found.version) };
+        match client.call(&call.part(&format!("reversal {line} of {}", found.version)), reversal).await {
+            Err(Failure::Refused(Refusal::Changed)) => {}
+            other => return other.map(drop),
         }
     }
 }
