@@ -54,7 +54,7 @@ impl Wrong {
         let billed = json!({"offer": offer, "guest": {"name": "Bo"}, "payment_mode": "at_hotel"});
         let billed = of(&post(admin, &format!("{hotel}/reservations"), billed).await);
         admin.put(&format!("{billed}/company"), &json!({"company_id": company["id"]})).await.expect(200);
-        post(admin, &format!("{billed}/cancel"), json!({})).await;
+        post(admin, &format!("{billed}/cancel"), json!({"fee": {"amount": 8_000, "currency": "PLN"}})).await;
         let company = format!("{hotel}/companies/{}", text(&company["id"]));
         post(admin, &format!("{company}/payments"), json!({"amount": 8_000})).await;
 
@@ -72,7 +72,7 @@ impl Wrong {
             .await
             .expect(200);
         admin.settled(admin.pay(&booked, "bank_transfer").await).await;
-        post(admin, &format!("{erased}/cancel"), json!({})).await;
+        post(admin, &format!("{erased}/cancel"), json!({"fee": {"amount": 8_000, "currency": "PLN"}})).await;
         post(admin, "/v1/privacy/erasures", json!({"email": "ola@wrong.example"})).await;
 
         assert_eq!(admin.get(&goodwill).await.json()["balance"]["amount"], 0);

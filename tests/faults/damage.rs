@@ -166,6 +166,17 @@ async fn a_server_starts_without_its_damaged_sandbox_bank() {
     server.booker().await.offer(&hotel, &Stay::from_day(30, 2), "Flexible").await;
 }
 
+#[tokio::test]
+async fn a_signal_during_the_start_is_a_clean_stop() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("data");
+    let mut serve = std::process::Command::new(test_support::binary());
+    serve.args(["serve", "--no-demo", "--http", &format!("127.0.0.1:{}", free_port()), "--data"]).arg(&data);
+    let mut server = test_support::BackgroundProcess::start(&mut serve, &folder.path().join("log"));
+    test_support::eventually("the start", || async { data.join("node.json").exists().then_some(()) }).await;
+    assert!(server.terminate().success() && data.join("log-summary").exists(), "{}", server.log());
+}
+
 #[test]
 fn a_single_node_leaves_the_directory_of_a_local_cluster_alone() {
     let data = tempfile::tempdir().unwrap();

@@ -83,6 +83,8 @@ async fn beside_a_damaged_shard_the_other_hotels_book_and_are_backed_up() {
     server.stop();
     let (said, copy) = restored(&server, folder.path().to_str().unwrap(), "copy", &[]).await;
     assert!(said.contains("reservations/1 was stopped or damaged") && said.contains("was erased"), "{said}");
+    let behind = said.split_once("its changes only until ").unwrap().1.lines().next().unwrap();
+    assert!(said.contains(&format!("It has everything until {behind}.")), "{said}");
     assert_eq!((status_of(&copy, &early).await, status_of(&copy, &late).await), (200, 200));
     copy.assert_invariants().await;
 }

@@ -282,7 +282,8 @@ group::trees!(
         75,
         "reservations with an amount owed to the guest",
         &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.owed_to_guest() > 0).then_some((found.hotel, *id))
+            let scheduled = found.billing.refund_due_at.map_or(0, |_| found.deferred_refund());
+            (!found.origin.is_discarded && found.owed_to_guest() > scheduled).then_some((found.hotel, *id))
         }),
     );
 

@@ -114,7 +114,10 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
 fn open(turn: &mut Turn<'_, Reservations>, lost: LostPeriod, known: Losses) {
     let is_listed = lost.until < known.latest.until.plus_secs(LISTED_SECS);
     let earlier = known.open_for(HotelLosses::default()).filter(|_| is_listed);
-    turn.put(&LOSSES, &0, &Losses { latest: lost, earlier, is_end_doubtful: true, ..known });
+    let mut parts =
+        earlier.iter().flat_map(|_| [known.latest].into_iter().chain(known.recent.into_iter().flatten()));
+    let recent = std::array::from_fn(|_| parts.next());
+    turn.put(&LOSSES, &0, &Losses { latest: lost, earlier, recent, is_end_doubtful: true, ..known });
     turn.schedule(lost.until, Timer::EndLostPeriod);
     for (hotel, test_clock) in turn.first(&TEST_CLOCKS, TEST_CLOCKS_MAX) {
         let own = turn.get(&HOTEL_LOSSES, &hotel).unwrap_or_default();

@@ -175,3 +175,47 @@ fn the_emergency_list_has_the_cards_that_will_be_charged() {
     let charge = serde_json::json!({"amount": 14_700, "currency": "EUR", "date": "2026-12-23"});
     assert_eq!(data["lists"][2]["stays"][0]["card_charge"], charge);
 }
+
+/// A cancellation whose refund of the deposit is due at the end of 16 December, and an outage until the 19th.
+fn cancelled_before_an_outage() -> (ReservationBench, Reservation) {
+    let (bench, booked) = stopped();
+    let cancel = contracts::reservations::Cancel {
+        reservation: booked.id,
+        expect: None,
+        penalty: None,
+        refunds_at_day_end: true,
+    };
+    bench.call(&administrator(), cancel).unwrap();
+    assert_eq!(audit(&bench).tasks, [], "a refund that is scheduled is no task");
+    go_to(&bench, "2026-12-19T12:00:00Z");
+    read_bank(&bench);
+    assert_eq!(refunds_ordered(&bench), []);
+    (bench, booked)
+}
+
+#[test]
+fn a_refund_waits_for_the_answer_and_is_a_task_without_one() {
+    let (bench, _) = cancelled_before_an_outage();
+    confirm(&bench).unwrap();
+    assert_eq!(refunds_ordered(&bench).len(), 1);
+
+    let (bench, booked) = cancelled_before_an_outage();
+    run_until(&bench, "2026-12-21T13:00:00Z");
+    assert_eq!(
+        (refunds_ordered(&bench), audit(&bench).tasks),
+        (vec![], vec![(AuditTask::OwedToGuest, booked.id, None)])
+    );
+}
+
+#[test]
+fn outages_that_are_not_answered_begin_after_the_last_answer() {
+    let (bench, _) = started_again();
+    confirm(&bench).unwrap();
+    run_until(&bench, "2026-12-19T18:00:00Z");
+    let since = bench.now();
+    for time in ["2026-12-19T22:00:00Z", "2026-12-20T02:00:00Z"] {
+        go_to(&bench, time);
+        pulse(&bench, false);
+    }
+    assert_eq!(audit(&bench).loss.unwrap().period.since, since);
+}

@@ -59,7 +59,7 @@ fn subject(view: &View<'_>, email: Option<&str>, user: Option<UserId>) -> DataSu
     DataSubject {
         address: email.map(AddressHash::of),
         hotels: None,
-        is_renamed: record.as_ref().is_some_and(|record| record.is_renamed),
+        former_name: record.as_ref().and_then(|record| record.former_name.clone()),
         has_second_factor: record.as_ref().is_some_and(|record| record.second_factor.is_some()),
         account: user.zip(record).map(|(user, record)| record.account(user)),
         passkeys: user

@@ -137,8 +137,8 @@ pub(crate) struct AccountRecord {
     pub language: String,
     /// Present while two-step verification is on.
     pub second_factor: Option<SecondFactorRecord>,
-    /// See [`contracts::users::DataSubject::is_renamed`].
-    pub is_renamed: bool,
+    /// The name that it had with a verified address, before its first other one.
+    pub former_name: Option<String>,
 }
 
 /// The kinds of mails that people without the account's password can request.

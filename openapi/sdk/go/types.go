@@ -3630,6 +3630,8 @@ type ExportedAccount struct {
 	CreatedAt time.Time `json:"created_at"`
 	// The email address
 	Email string `json:"email"`
+	// The name that the account had before
+	FormerName string `json:"former_name,omitempty"`
 	// `usr_…`
 	ID string `json:"id"`
 	// The language of mails; empty if it is not known

@@ -33,7 +33,7 @@ async fn a_manager_lists_the_taxes_and_staff_chooses_them() {
     sign_in(&mut browser, STAFF_EMAIL, &taxes).await;
     assert!(open(&mut browser, &taxes).await.has("type=\"hidden\" name=\"taxes.0.id\" value=\"vat\""));
     let csrf = open(&mut browser, &taxes).await.hidden("csrf");
-    assert!(save(&mut browser, &taxes, "").await.has("No VAT is set for the nights from"));
+    assert!(save(&mut browser, &taxes, "").await.has("A VAT is missing from"));
     let preview =
         browser.post(&taxes, &[("csrf", csrf.as_str()), ("reviewed", "1"), ("without_vat", "1")]).await;
     assert!(preview.has("would get other taxes") && preview.has(&party.id.to_string()), "{}", preview.body);

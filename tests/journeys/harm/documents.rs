@@ -152,3 +152,11 @@ async fn a_guest_who_never_came_is_not_asked_for_a_review() {
     let invited = desk.server.mails().into_iter().filter(|mail| mail.text.contains("/review"));
     assert_eq!(invited.map(|mail| mail.to.contains("bo@")).collect::<Vec<_>>(), [true]);
 }
+
+#[tokio::test]
+async fn the_vat_of_other_charges_needs_a_successor_too() {
+    let mut hotel = inn();
+    hotel["taxes"][1]["valid_until"] = day(20).into();
+    let desk = Desk::of(hotel).await;
+    assert_eq!(desk.get(&desk.at("/night-audit")).await["untaxed_from"], day(21));
+}

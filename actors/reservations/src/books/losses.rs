@@ -38,6 +38,8 @@ pub(crate) struct Losses {
     pub gap_until: Timestamp,
     /// The end of the last gap in which numbers may have been issued; 1970 once that is ruled out, or harmless.
     pub doubted_until: Timestamp,
+    /// The last parts of `earlier`, newest first. They tell where it begins for a hotel that has closed some of it.
+    pub recent: [Option<LostPeriod>; 8],
 }
 
 /// See [`HOTEL_LOSSES`].
@@ -64,6 +66,7 @@ impl Losses {
         Self {
             latest: self.latest.extended(other.latest),
             earlier,
+            recent: Default::default(),
             restored_until: self.restored_until.max(other.restored_until),
             gap_until: self.gap_until.max(other.gap_until),
             ..self
@@ -85,8 +88,11 @@ impl Losses {
 
     /// The periods that a hotel has not closed, as one.
     pub fn open_for(self, hotel: HotelLosses) -> Option<LostPeriod> {
-        let all = self.earlier.into_iter().chain([self.latest]);
-        all.filter(|period| period.until > hotel.closed_until).reduce(LostPeriod::extended)
+        let is_closed = |period: &LostPeriod| period.until <= hotel.closed_until;
+        let recent = self.recent.into_iter().flatten();
+        let earlier = self.earlier.filter(|_| !recent.clone().any(|period| is_closed(&period)));
+        let all = earlier.into_iter().chain(recent).chain([self.latest]);
+        all.filter(|period| !is_closed(period)).reduce(LostPeriod::extended)
     }
 
     /// The time at the hotel until which its days stay open, if that is after `now`.
@@ -147,7 +153,9 @@ pub(super) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let (losses, own) = of_hotel(turn, hotel);
     turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { expired_until: losses.gap_until, ..own });
     for ((_, id), ()) in turn.scan(&HELD_CHARGES, &(hotel,), usize::MAX) {
-        turn.schedule(turn.now(), Timer::Collect(id));
+        // The collection removes the row, which the refund has to see.
+        turn.schedule(turn.now(), Timer::SendRefund(id));
+        turn.schedule(plus_millis(turn.now(), 1), Timer::Collect(id));
     }
 }
 
@@ -158,6 +166,7 @@ pub(crate) fn close(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> bool {
     turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { closed_until: period.until, ahead_millis: 0, ..own });
     for (key, ()) in turn.scan(&HELD_CHARGES, &(hotel,), usize::MAX) {
         turn.remove(&HELD_CHARGES, &key);
+        turn.schedule(turn.now(), Timer::SendRefund(key.1));
         turn.schedule(turn.now(), Timer::Collect(key.1));
     }
     if losses.holds_numbers(own) {

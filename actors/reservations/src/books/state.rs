@@ -22,7 +22,7 @@ group::trees!(
     pub(crate) const RAN_AT: Tree<u8, protocol::Timestamp> =
         Tree::new(74, "last run").in_every_shard(Ord::min);
 
-    /// The reservations whose collection waits for the end of a gap.
+    /// The reservations whose collection or refund waits for the end of a gap.
     /// Not an index, because that depends on the gap, not on the reservation.
     pub(crate) const HELD_CHARGES: Tree<(HotelId, domain::ReservationId), ()> =
         Tree::new(76, "held charges").by_slot(|(hotel, _)| hotel.slot());

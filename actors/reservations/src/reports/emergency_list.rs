@@ -104,9 +104,13 @@ fn card_charge(
 ) -> Option<Value> {
     let reservation = reader.reservation(stay.occupant.reservation)?;
     reservation.dues.card.as_ref()?;
-    let charge = *reservation.scheduled_charges(now).first()?;
-    let date = zone::today(&zone::named(&hotel.time_zone), charge.at);
-    Some(json!({"amount": charge.amount, "currency": reservation.currency.code(), "date": date.to_string()}))
+    // It is overdue while it waits for the answer about an outage.
+    let overdue = reservation.automatic_at(now).chargeable;
+    let overdue = (overdue > 0 && reservation.payment_request().is_none()).then_some((now, overdue));
+    let (at, amount) =
+        overdue.or_else(|| reservation.scheduled_charges(now).first().map(|one| (one.at, one.amount)))?;
+    let date = zone::today(&zone::named(&hotel.time_zone), at);
+    Some(json!({"amount": amount, "currency": reservation.currency.code(), "date": date.to_string()}))
 }
 
 fn stay_row(locale: Locale, stay: &ListedStay, phone: Option<&str>) -> Value {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::iter::successors;
 
-use crate::{Date, Extra, ExtraTax, Hotel, Percent, TaxKind, TaxRule};
+use crate::{Date, Extra, ExtraTax, Hotel, Percent, PricePart, TaxKind, TaxRule};
 
 impl Hotel {
     /// The most percentage taxes on nights.
@@ -48,16 +48,26 @@ impl Hotel {
     pub fn has_tax_decision(&self, night: Date) -> bool {
         let has_vat = self.night_taxes().any(|tax| tax.kind == TaxKind::Vat);
         let kind = if has_vat { TaxKind::Vat } else { TaxKind::Sales };
-        let decides = |tax: &TaxRule| {
-            tax.kind == kind && tax.applies_to != crate::PricePart::Meals && tax.is_valid(night)
-        };
+        let decides =
+            |tax: &TaxRule| tax.kind == kind && tax.applies_to != PricePart::Meals && tax.is_valid(night);
         self.without_vat || self.night_taxes().any(decides)
     }
 
-    /// The first night from `today` on without a [decision](Self::has_tax_decision).
+    /// The first night from `today` on without a [decision](Self::has_tax_decision), or after the last VAT of meals or other charges.
     pub fn untaxed_from(&self, today: Date) -> Option<Date> {
         let ends = self.night_taxes().filter_map(|tax| Some(tax.valid_until?.plus_days(1)));
-        ends.chain([today]).filter(|night| *night >= today && !self.has_tax_decision(*night)).min()
+        let of_nights = ends.chain([today]).filter(|night| *night >= today && !self.has_tax_decision(*night));
+        let vat = || self.taxes.iter().filter(|tax| tax.kind == TaxKind::Vat && !self.without_vat);
+        let ends_alone = |tax: &TaxRule| {
+            let next = tax.valid_until?.plus_days(1).max(today);
+            let covers = |other: &TaxRule| {
+                other.applies_to == tax.applies_to
+                    || (tax.is_for_nights() && other.applies_to == PricePart::All)
+            };
+            (!vat().any(|other| covers(other) && other.is_valid(next))).then_some(next)
+        };
+        let others = vat().filter(|tax| matches!(tax.applies_to, PricePart::Meals | PricePart::Other));
+        of_nights.chain(others.filter_map(ends_alone)).min()
     }
 
     /// The hotel for a reservation that continues a stay: the earlier `nights` count towards the limits of its tourist taxes.

@@ -70,6 +70,8 @@ struct ExportedAccount {
     pending_email: Option<String>,
     /// The user's name
     name: String,
+    /// The name that the account had before
+    former_name: Option<String>,
     /// The language of mails; empty if it is not known
     language: String,
     /// Whether two-step verification is on
@@ -267,6 +269,7 @@ impl PersonalData {
             invitations,
             is_pending_address,
             staff_names,
+            former_name,
             ..
         } = subject;
         reservations.extend(made_for_others.into_iter().map(as_booker_sees_it));
@@ -284,6 +287,7 @@ impl PersonalData {
                 email: account.email,
                 pending_email: account.pending_email,
                 name: account.name,
+                former_name,
                 language: account.language,
                 two_step: has_second_factor,
                 passkeys,

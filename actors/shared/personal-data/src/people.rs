@@ -57,7 +57,10 @@ impl Records {
     /// For a user's own request: leaves out everybody who does not have the account's name. If several people use the address, a name
     /// that was changed afterwards proves nothing.
     pub(crate) fn pick_owner(&mut self) {
-        let Some(account) = self.subject.account.clone() else { return };
+        let Some(mut account) = self.subject.account.clone() else { return };
+        if let Some(former) = self.subject.former_name.clone().filter(|_| self.people().len() > 1) {
+            account.name = former;
+        }
         let user = account.id.to_string();
         let count = |all: &Self| {
             let Self { guests, reservations, stray_payments, messages, enquiries, .. } = all;
@@ -70,11 +73,11 @@ impl Records {
         let spellings = made.iter().map(|found| &found.reservation.booker.guest.name);
         let spellings =
             spellings.filter(|name| has_words(name, &account.name) || has_words(&account.name, name));
-        let mut keys: BTreeSet<_> =
-            spellings.chain([&account.name]).flat_map(|name| name_keys(name)).collect();
-        if self.subject.is_renamed && self.people().len() > 1 {
-            keys.clear();
-        }
+        let keys = spellings
+            .chain([&account.name])
+            .chain(&self.subject.former_name)
+            .flat_map(|name| name_keys(name))
+            .collect();
         self.keep_only(keys);
         self.leaves_others = count(self) < before;
         let kept = self.reservation_ids();

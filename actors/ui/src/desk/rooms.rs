@@ -63,7 +63,9 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         let added = context.client().call(&call, AddRooms { hotel: desk.hotel.id, rooms }).await;
         if let Some(added) = form.outcome_beside("/numbers", added)? {
             let count = text!(locale, "rooms", rooms = added.len() as i64);
-            context.flash("", text!(locale, "desk-count-added", count = count));
+            let notice =
+                with_counts(&context, &desk, text!(locale, "desk-count-added", count = count)).await?;
+            context.flash("", notice);
             return Ok(context.redirect(&desk.href("/rooms")));
         }
     }
@@ -185,7 +187,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         done = is_done(&context, &mut details, "/number", result)?.then_some(success);
     }
     if let Some((done, next)) = done {
-        return Ok(context.redirect_with(&next, "", text!(locale, done)));
+        let notice = with_counts(&context, &desk, text!(locale, done)).await?;
+        return Ok(context.redirect_with(&next, "", notice));
     }
     let outages = stored.outages.iter().rev().map(|outage| OutageEntry {
         nights: words::nights(&context, outage.nights),
@@ -271,4 +274,25 @@ fn is_done<T: Record + Clone, V>(
         text!(locale, "desk-room-in-use", date = format::day(locale, night)),
     );
     Ok(false)
+}
+
+/// Adds the room types whose count has just fallen, or is below their numbered rooms. `desk` is from before the change.
+async fn with_counts(context: &PageContext, desk: &Desk, done: String) -> Result<String, PageError> {
+    let hotel =
+        context.client().call(&desk.call, contracts::reservations::GetHotel { hotel: desk.hotel.id }).await?;
+    let (all, mut sentences) = (desk.rooms(context).await?, vec![done]);
+    for own in hotel.room_types.iter().filter(|own| own.active) {
+        let doors = all.iter().filter(|status| status.room.room_type == own.id).count() as u32;
+        let has_fallen = desk.hotel.room_types.iter().any(|old| old.id == own.id && old.rooms > own.rooms);
+        if has_fallen || doors > own.rooms {
+            sentences.push(text!(
+                context.locale,
+                "desk-rooms-on-sale",
+                name = &own.name,
+                rooms = own.rooms,
+                doors = doors
+            ));
+        }
+    }
+    Ok(context.locale.language.join_sentences(&sentences))
 }

@@ -92,6 +92,28 @@ fn access_of(locale: Locale, desk: &Desk, member: &StaffMember, clients: &[Clien
     made.map(|client| text!(locale, "desk-access-client", name = &client.name)).chain(mails).collect()
 }
 
+/// Adds the access that a member is about to lose with a new role, or with none.
+async fn with_ended(
+    context: &PageContext,
+    desk: &Desk,
+    (user, role): (UserId, Option<HotelRole>),
+    done: String,
+) -> Result<String, PageError> {
+    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let members = context.client().call(&desk.call, ListStaff { hotel }).await?.members;
+    let Some(member) = members.iter().find(|member| member.user == user && role != Some(HotelRole::Manager))
+    else {
+        return Ok(done);
+    };
+    let clients = context.find(&desk.call, ListHotelClients { hotel }).await?;
+    let kept = role
+        .map_or_else(Vec::new, |role| access_of(locale, desk, &StaffMember { role, ..member.clone() }, &[]));
+    let mut ended = access_of(locale, desk, member, &clients);
+    ended.retain(|access| !kept.contains(access));
+    let ended = (!ended.is_empty()).then(|| text!(locale, "desk-access-ended", names = ended.join("; ")));
+    Ok(locale.language.join_sentences(&[done].into_iter().chain(ended).collect::<Vec<_>>()))
+}
+
 /// The staff, and the form that invites a colleague.
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -152,8 +174,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn change_role(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let NewRole { user, role } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
     let done = text!(context.locale, "desk-role-changed", label = label(context.locale, role));
+    let done = with_ended(&context, &desk, (user, Some(role)), done).await?;
+    let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
     outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
 }
 
@@ -176,9 +199,16 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
     let call = &desk.call;
     let hotel = desk.hotel.id;
     let (removed, done) = match user {
-        Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-role-revoked"),
-        None => (client.call(call, RevokeInvitation { hotel, email }).await, "desk-invitation-revoked"),
+        Some(user) => {
+            let done =
+                with_ended(&context, &desk, (user, None), text!(context.locale, "desk-role-revoked")).await?;
+            (client.call(call, RemoveStaff { hotel, user }).await, done)
+        }
+        None => (
+            client.call(call, RevokeInvitation { hotel, email }).await,
+            text!(context.locale, "desk-invitation-revoked"),
+        ),
     };
-    let done = removed.map(|()| text!(context.locale, done));
+    let done = removed.map(|()| done);
     outcome::redirect(&mut context, done, &desk.href("/staff"))
 }

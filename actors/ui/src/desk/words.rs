@@ -190,3 +190,11 @@ pub(super) fn source(locale: Locale, source: &Source) -> String {
         (_, name) => portal(name).to_owned(),
     }
 }
+
+/// The notice about a new invoice or bill.
+pub(super) fn issued(locale: Locale, content: &contracts::reservations::InvoiceContent) -> String {
+    match content.is_bill {
+        true => text!(locale, "desk-bill-issued", number = &content.number),
+        false => text!(locale, "desk-invoice-issued", number = &content.number),
+    }
+}

@@ -51,11 +51,14 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
     let data = context.personal_data();
     let erasure = form.submitted(&context, &fields)?;
     let (call, account) = me(&mut context).await?;
+    let records = data.find(&call, Person::Caller).await?;
     if let Some(Erasure { password }) = erasure {
         match accounts(&context).await?.erase_own(&data, &call, &account, password).await {
             Ok(Ok(_)) => {
                 sign_in::end(&mut context).await?;
-                return Ok(context.redirect_with("/", "", text!(locale, "erase-done")));
+                let others = records.leaves_others.then(|| text!(locale, "erase-other-names"));
+                let done: Vec<_> = [text!(locale, "erase-done")].into_iter().chain(others).collect();
+                return Ok(context.redirect_with("/", "", locale.language.join_sentences(&done)));
             }
             // The page lists the obstacles.
             Ok(Err(_)) => {}
@@ -63,7 +66,6 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
             Err(error) => return Err(error.into()),
         }
     }
-    let records = data.find(&call, Person::Caller).await?;
     let retention = context.site.dependencies.retention;
     let obstacle = |obstacle| {
         let Obstacle::Booking(id, obstacle) = obstacle else { return text!(locale, "erase-has-roles") };

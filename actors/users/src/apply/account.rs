@@ -29,8 +29,9 @@ pub(crate) fn update_profile(turn: &mut Turn<'_, Users>, request: UpdateProfile)
     request.language.as_deref().map_or(Ok(()), check_language)?;
     let before = account.clone();
     account.name = request.name.unwrap_or(account.name);
-    account.is_renamed |=
-        account.verified && !domain::search_words::is_same_name(&before.name, &account.name);
+    if account.verified && account.name != before.name {
+        account.former_name.get_or_insert_with(|| before.name.clone());
+    }
     account.language = request.language.unwrap_or(account.language);
     if account != before {
         account.next_version(turn.now());
@@ -77,6 +78,7 @@ pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: Accou
     account.email.clear();
     account.pending_email = None;
     account.name.clear();
+    account.former_name = None;
     account.password_hash.clear();
     account.language.clear();
     account.second_factor = None;

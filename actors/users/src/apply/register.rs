@@ -56,7 +56,7 @@ pub(super) fn new_account(
         name,
         password_hash,
         verified: false,
-        is_renamed: false,
+        former_name: None,
         roles: Roles::default(),
         created_at: now,
         version: 1,

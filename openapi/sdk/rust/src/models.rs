@@ -5095,6 +5095,9 @@ pub struct ExportedAccount {
     /// The email address
     #[serde(rename = "email")]
     pub email: String,
+    /// The name that the account had before
+    #[serde(rename = "former_name", skip_serializing_if = "Option::is_none")]
+    pub former_name: Option<String>,
     /// `usr_…`
     #[serde(rename = "id")]
     pub id: String,

@@ -14,6 +14,8 @@ use super::invite_to_review;
 use crate::booking::dues::collect;
 use crate::booking::end_pending_change;
 use crate::booking::{find, save};
+use crate::books::losses;
+use crate::books::state::HELD_CHARGES;
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{Posting, split};
@@ -122,6 +124,14 @@ pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) 
     let Some(mut reservation) = find(turn, id) else { return };
     // The action may have been undone, or undone and recorded again with a new timer.
     let now = clock::now(turn, reservation.hotel);
+    // Staff may have paid it out, or taken the action back, while the server was off.
+    let held = (reservation.hotel, id);
+    if losses::charges_wait(turn, reservation.hotel) {
+        if reservation.refund_due_at().is_some_and(|at| at <= now) {
+            turn.put(&HELD_CHARGES, &held, &());
+        }
+        return;
+    }
     let settlements = reservation.stays.iter_mut().filter_map(|stay| stay.state.settlement_mut());
     let times = settlements
         .map(|settlement| &mut settlement.refund_due_at)
@@ -130,7 +140,10 @@ pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) 
     if due == 0 {
         return;
     }
-    refund_overpayment(turn, &mut reservation);
+    // If nobody has answered for the outage, the credit is a task.
+    if !turn.has(&HELD_CHARGES, &held) {
+        refund_overpayment(turn, &mut reservation);
+    }
     save(turn, reservation, now);
 }
 

@@ -75,8 +75,8 @@ pub struct DataSubject {
     pub is_pending_address: bool,
     /// The names that hotels keep for it as the author of postings.
     pub staff_names: Vec<String>,
-    /// Whether the account has taken another name since its address was verified.
-    pub is_renamed: bool,
+    /// The name that the account had with a verified address, if it has taken another since.
+    pub former_name: Option<String>,
 }
 
 /// Writes an export to the security log, before its data is read.

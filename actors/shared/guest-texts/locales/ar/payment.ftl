@@ -78,3 +78,4 @@ bill-on-account = مقيّد على حساب الشركة
 invoice-no-tax-document = هذا الكشف ليس فاتورة ضريبية.
 receipt-void-title = أُلغي الإيصال { $number } من { $hotel }
 receipt-void-text = سجّلنا دفعة عن طريق الخطأ، لذا لم يعد الإيصال { $number } صالحًا. تعرض صفحة حجزك ما تم دفعه.
+bill-to = الكشف باسم

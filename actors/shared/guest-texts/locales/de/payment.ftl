@@ -78,3 +78,4 @@ bill-on-account = Auf das Firmenkonto gebucht
 invoice-no-tax-document = Dieser Beleg ist keine Rechnung im steuerlichen Sinn.
 receipt-void-title = Die Quittung { $number } von { $hotel } ist ungültig
 receipt-void-text = Wir haben eine Zahlung irrtümlich erfasst. Die Quittung { $number } gilt daher nicht mehr. Auf der Seite Ihrer Buchung sehen Sie, was bezahlt ist.
+bill-to = Beleg für

@@ -80,3 +80,4 @@ bill-on-account = Charged to the company’s account
 invoice-no-tax-document = This bill is not a tax invoice.
 receipt-void-title = Receipt { $number } from { $hotel } is void
 receipt-void-text = We recorded a payment by mistake, so receipt { $number } is no longer valid. Your booking’s page shows what has been paid.
+bill-to = Bill to

@@ -78,3 +78,4 @@ bill-on-account = Cargado en la cuenta de la empresa
 invoice-no-tax-document = Esta cuenta no es una factura.
 receipt-void-title = El recibo { $number } de { $hotel } queda anulado
 receipt-void-text = Registramos un pago por error, por lo que el recibo { $number } ya no es válido. La página de su reserva muestra lo que se ha pagado.
+bill-to = Cuenta para

@@ -78,3 +78,4 @@ bill-on-account = Porté au compte de la société
 invoice-no-tax-document = Cette note n’est pas une facture.
 receipt-void-title = Le reçu { $number } de { $hotel } est annulé
 receipt-void-text = Nous avons enregistré un paiement par erreur : le reçu { $number } n’est plus valable. La page de votre réservation indique ce qui a été payé.
+bill-to = Note pour

@@ -73,3 +73,4 @@ bill-on-account = Addebitato sul conto dell’azienda
 invoice-no-tax-document = Questo conto non è un documento fiscale.
 receipt-void-title = La ricevuta { $number } di { $hotel } è annullata
 receipt-void-text = Abbiamo registrato un pagamento per errore, quindi la ricevuta { $number } non è più valida. La pagina della prenotazione mostra quanto è stato pagato.
+bill-to = Conto per

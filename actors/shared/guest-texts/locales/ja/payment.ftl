@@ -78,3 +78,4 @@ bill-on-account = 会社へのご請求分
 invoice-no-tax-document = この明細書は適格請求書ではありません。
 receipt-void-title = { $hotel }の領収書 { $number } は無効になりました
 receipt-void-text = お支払いを誤って記録したため、領収書 { $number } は無効です。お支払い済みの金額はご予約のページでご確認いただけます。
+bill-to = 宛名

@@ -73,3 +73,4 @@ bill-on-account = Op rekening van het bedrijf
 invoice-no-tax-document = Deze rekening is geen btw-factuur.
 receipt-void-title = Kwitantie { $number } van { $hotel } is ongeldig
 receipt-void-text = We hebben per ongeluk een betaling vastgelegd, dus kwitantie { $number } is niet meer geldig. Op de pagina van uw boeking ziet u wat er is betaald.
+bill-to = Rekening voor

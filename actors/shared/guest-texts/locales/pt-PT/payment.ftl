@@ -78,3 +78,4 @@ bill-on-account = Lançado na conta da empresa
 invoice-no-tax-document = Este documento não serve de fatura.
 receipt-void-title = O recibo { $number } de { $hotel } foi anulado
 receipt-void-text = Registámos um pagamento por engano, pelo que o recibo { $number } já não é válido. A página da sua reserva mostra o que foi pago.
+bill-to = Conta para

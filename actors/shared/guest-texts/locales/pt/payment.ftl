@@ -78,3 +78,4 @@ bill-on-account = Lançado na conta da empresa
 invoice-no-tax-document = Esta conta não é um documento fiscal.
 receipt-void-title = O recibo { $number } de { $hotel } foi anulado
 receipt-void-text = Registramos um pagamento por engano, por isso o recibo { $number } não é mais válido. A página da sua reserva mostra o que foi pago.
+bill-to = Conta para

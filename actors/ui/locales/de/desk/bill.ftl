@@ -54,3 +54,5 @@ desk-refund-now-hint = Sonst wird sie am Ende des Geschäftstags gesendet. Bis d
 desk-refund-sent-at = Sie wird am { $at } gesendet.
 desk-reinstate-room = Storniertes Zimmer wiederherstellen
 desk-allow-overdraft = Auch auszahlen, wenn die Bücher weniger ausweisen
+desk-allow-more-tips = Trinkgeld auch auszahlen, wenn weniger geschuldet ist
+desk-bill-issued = Beleg { $number } wurde ausgestellt. Er ist keine Rechnung im steuerlichen Sinn.

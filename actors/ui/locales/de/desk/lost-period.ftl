@@ -1,7 +1,7 @@
 # The checklist on Today after a restore or a recovery.
 
 desk-loss-title = Letzte Änderungen können fehlen
-desk-loss-period = Ihre Daten wurden wiederhergestellt oder verschoben. Was zwischen { $since } und { $until } eingegeben wurde, kann fehlen. Nach einem geplanten Umzug fehlt nichts, und die Hotelleitung muss diese Liste nur bestätigen.
+desk-loss-period = Ihre Daten wurden wiederhergestellt, zurückgesetzt oder verschoben. Was zwischen { $since } und { $until } eingegeben wurde, kann fehlen. Nach einem geplanten Umzug fehlt nichts, und die Hotelleitung muss diese Liste nur bestätigen.
 desk-loss-automatic = Das kommt von selbst zurück
 desk-loss-bank = Kartenzahlungen und ihre Buchungen
 desk-loss-bank-waiting = Der Abgleich mit der Bank steht noch aus. Bis dahin wird keine hinterlegte Karte belastet.
@@ -40,12 +40,14 @@ desk-loss-days-open = Die Geschäftstage bleiben offen, bis die Hotelleitung die
 desk-loss-days-closed = Die Geschäftstage werden wieder wie gewohnt abgeschlossen. Nachträge zählen zum laufenden Tag.
 desk-loss-close = Alles ist nachgetragen
 desk-gap-title = Der Server war außer Betrieb
-desk-gap-period = Zwischen { $since } und { $until } wurde nichts erfasst. Tragen Sie nach, was Sie auf Papier erledigt haben, vor allem Zahlungen, und bestätigen Sie dann.
+desk-gap-period = Zwischen { $since } und { $until } wurde nichts erfasst. Tragen Sie vor dem heutigen Bargeld nach, was Sie auf Papier erledigt haben, vor allem Zahlungen und Auszahlungen. Bestätigen Sie dann.
 desk-gap-numbers = Letzte Rechnung: { $invoice }. Letzte Quittung: { $receipt }.
 desk-gap-numbers-hint = Haben Sie eine höhere Nummer oder fehlt eine Buchung, hat der Server ältere Daten. Rechnungen und Quittungen warten auf Ihre Antwort.
 desk-gap-charges = Diese Karten werden belastet, sobald Sie bestätigen. Hat ein Gast schon bezahlt, erfassen Sie das zuerst.
-desk-gap-days-open = Geplante Kartenbelastungen und die Tagesabschlüsse warten auf Ihre Bestätigung, längstens bis { $until }.
+desk-gap-days-open = Geplante Kartenbelastungen, Erstattungen und Tagesabschlüsse warten auf Ihre Antwort. Nach { $until } werden die Tage abgeschlossen, und die Beträge werden zu Aufgaben.
 desk-gap-expired = Zwei Tage lang hat niemand bestätigt, daher wurden die Tage abgeschlossen. Die wartenden Karten wurden nicht belastet und stehen bei den offenen Zahlungen. Rechnungen und Quittungen haben eventuell einen neuen Nummernkreis.
 desk-gap-close = Er war nur aus, alles ist erfasst
 desk-gap-missing = Es fehlen Daten
 desk-due-after-outage = Nach einem Ausfall nicht eingezogen: Prüfen Sie, ob der Gast bezahlt hat
+desk-gap-missing-hint = Rechnungen und Belege beginnen dann eine neue Nummernfolge, und die Hotelleitung erhält eine Checkliste. Das lässt sich nicht zurücknehmen.
+desk-gap-new-series = Neue Nummernfolge beginnen

@@ -58,3 +58,4 @@ desk-access-ends = Dieser Zugang endet mit der Rolle. Um ihn zu behalten, übern
 desk-access-client = API-Client { $name }, mit seinen Webhooks
 desk-access-mails = Die E-Mails und die Notfallliste des Hotels, die an { $email } gehen
 desk-access-unowned = Für diese API-Clients ist kein Ersteller bekannt, sie überdauern also jede Rolle. Übernehmen oder widerrufen Sie sie: { $names }
+desk-access-ended = Dieser Zugang wurde beendet: { $names }.

@@ -54,3 +54,5 @@ desk-refund-now-hint = Otherwise it is sent when the business day ends, so that 
 desk-refund-sent-at = It is sent on { $at }.
 desk-reinstate-room = Reinstate a cancelled room
 desk-allow-overdraft = Pay out even if the books have less
+desk-allow-more-tips = Pay out tips even if less is owed
+desk-bill-issued = Bill { $number } has been issued. It is no tax invoice.

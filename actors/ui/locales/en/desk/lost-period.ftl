@@ -1,7 +1,7 @@
 # The checklist on Today after a restore or a recovery.
 
 desk-loss-title = Recent changes may be missing
-desk-loss-period = Your data was restored, recovered or moved. Anything entered between { $since } and { $until } may be missing. After a planned move nothing is missing, and a manager only has to confirm this list.
+desk-loss-period = Your data was restored, put back or moved. Anything entered between { $since } and { $until } may be missing. After a planned move nothing is missing, and a manager only has to confirm this list.
 desk-loss-automatic = These come back by themselves
 desk-loss-bank = Card payments and their bookings
 desk-loss-bank-waiting = Not compared with the bank yet. No saved card is charged until then.
@@ -40,12 +40,14 @@ desk-loss-days-open = The business days stay open until a manager confirms this 
 desk-loss-days-closed = The business days are closing as usual again. Late entries count on the current day.
 desk-loss-close = Everything is entered
 desk-gap-title = The server was not running
-desk-gap-period = Nothing was recorded between { $since } and { $until }. Enter what you did on paper, above all payments, and then confirm.
+desk-gap-period = Nothing was recorded between { $since } and { $until }. Enter what you did on paper, above all payments and payouts, before today’s cash. Then confirm.
 desk-gap-numbers = Last invoice: { $invoice }. Last receipt: { $receipt }.
 desk-gap-numbers-hint = If you have a later number, or a booking is missing, the server has older data. Invoices and receipts wait for your answer.
 desk-gap-charges = These cards are charged when you confirm. If a guest has paid, record that first.
-desk-gap-days-open = Scheduled card charges and the business days wait until you confirm, or until { $until }.
+desk-gap-days-open = Scheduled card charges, refunds and the business days wait for your answer. After { $until } the days close, and the amounts become tasks.
 desk-gap-expired = Nobody confirmed within two days, so the days have closed. The cards that waited were not charged, and are listed as waiting for payment. Invoices and receipts may have a new series of numbers.
 desk-gap-close = It was only off, and everything is entered
 desk-gap-missing = Data is missing
 desk-due-after-outage = Not collected after an outage: check whether the guest has paid
+desk-gap-missing-hint = Invoices and receipts then begin a new series of numbers, and a manager gets a checklist. This cannot be undone.
+desk-gap-new-series = Begin a new series

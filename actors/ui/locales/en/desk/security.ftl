@@ -60,3 +60,4 @@ desk-access-ends = This access ends with the role. To keep it, first take the cl
 desk-access-client = API client { $name }, with its webhooks
 desk-access-mails = The hotel’s emails and emergency list, which go to { $email }
 desk-access-unowned = No creator is known for these API clients, so they outlast every role. Take them over or revoke them: { $names }
+desk-access-ended = This access has ended: { $names }.

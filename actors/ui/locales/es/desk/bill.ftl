@@ -52,3 +52,5 @@ desk-refund-now-hint = Si no, se envía al terminar la jornada, de modo que hast
 desk-refund-sent-at = Se enviará el { $at }.
 desk-reinstate-room = Restablecer una habitación cancelada
 desk-allow-overdraft = Pagar aunque en los libros haya menos
+desk-allow-more-tips = Pagar las propinas aunque se deba menos
+desk-bill-issued = Se ha emitido la cuenta { $number }. No es una factura.

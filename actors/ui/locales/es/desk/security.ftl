@@ -57,3 +57,4 @@ desk-access-ends = Este acceso termina con la función. Para conservarlo, asuma 
 desk-access-client = Cliente de la API { $name }, con sus webhooks
 desk-access-mails = Los correos y la lista de emergencia del hotel, que se envían a { $email }
 desk-access-unowned = No se sabe quién creó estos clientes de la API, así que no terminan con ninguna función. Asúmalos o revóquelos: { $names }
+desk-access-ended = Este acceso ha terminado: { $names }.

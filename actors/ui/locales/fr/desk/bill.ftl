@@ -52,3 +52,5 @@ desk-refund-now-hint = Sinon, il part à la fin de la journée, et vous pouvez c
 desk-refund-sent-at = Il sera envoyé le { $at }.
 desk-reinstate-room = Rétablir une chambre annulée
 desk-allow-overdraft = Verser même si les comptes indiquent moins
+desk-allow-more-tips = Verser les pourboires même si le montant dû est inférieur
+desk-bill-issued = La note { $number } a été émise. Ce n’est pas une facture.

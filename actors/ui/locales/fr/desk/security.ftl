@@ -57,3 +57,4 @@ desk-access-ends = Cet accès prend fin avec le rôle. Pour le garder, reprenez 
 desk-access-client = Client d’API { $name }, avec ses webhooks
 desk-access-mails = Les e-mails et la liste de secours de l’hôtel, envoyés à { $email }
 desk-access-unowned = Le créateur de ces clients d’API est inconnu : ils survivent donc à tous les rôles. Reprenez-les ou révoquez-les : { $names }
+desk-access-ended = Cet accès a pris fin : { $names }.

@@ -52,3 +52,5 @@ desk-refund-now-hint = Altrimenti parte alla fine della giornata, e fino ad allo
 desk-refund-sent-at = Data di invio: { $at }.
 desk-reinstate-room = Ripristina una camera annullata
 desk-allow-overdraft = Paga anche se in contabilità risulta meno
+desk-allow-more-tips = Paga le mance anche se è dovuto meno
+desk-bill-issued = Il conto { $number } è stato emesso. Non è un documento fiscale.

@@ -56,3 +56,4 @@ desk-access-ends = Questo accesso termina con il ruolo. Per mantenerlo, prenda p
 desk-access-client = Client API { $name }, con i suoi webhook
 desk-access-mails = Le e-mail e l’elenco di emergenza dell’hotel, inviati a { $email }
 desk-access-unowned = Non si sa chi ha creato questi client API, quindi non terminano con alcun ruolo. Li prenda in carico o li revochi: { $names }
+desk-access-ended = Questo accesso è terminato: { $names }.

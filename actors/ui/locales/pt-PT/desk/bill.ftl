@@ -52,3 +52,5 @@ desk-refund-now-hint = Caso contrário, é enviado no fim do dia de trabalho, e 
 desk-refund-sent-at = Será enviado em { $at }.
 desk-reinstate-room = Repor um quarto cancelado
 desk-allow-overdraft = Pagar mesmo que os livros tenham menos
+desk-allow-more-tips = Pagar as gorjetas mesmo que seja devido menos
+desk-bill-issued = Foi emitida a conta { $number }. Não serve de fatura.

@@ -57,3 +57,4 @@ desk-access-ends = Este acesso termina com a função. Para o manter, assuma pri
 desk-access-client = Cliente da API { $name }, com os seus webhooks
 desk-access-mails = Os e-mails e a lista de emergência do hotel, enviados para { $email }
 desk-access-unowned = Não se sabe quem criou estes clientes da API, pelo que não terminam com nenhuma função. Assuma-os ou revogue-os: { $names }
+desk-access-ended = Este acesso terminou: { $names }.

@@ -144,8 +144,7 @@ async fn issue_to(
         };
         match context.attempt(&desk.call, request).await? {
             Ok(status) => {
-                let number = &status.invoice.content.number;
-                notices.push(text!(context.locale, "desk-invoice-issued", number = number));
+                notices.push(words::issued(context.locale, &status.invoice.content));
             }
             Err(refusal) => {
                 refused.get_or_insert((payer, words::refusal(context, &refusal)));

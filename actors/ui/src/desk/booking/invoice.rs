@@ -148,7 +148,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     if let Some(new) = form.submitted(&context, &fields)?
         && let Some(status) = issue(&bill, new, &mut form).await?
     {
-        let done = text!(locale, "desk-invoice-issued", number = &status.invoice.content.number);
+        let done = crate::desk::words::issued(locale, &status.invoice.content);
         return Ok(context.redirect_with(&opened.tab_href(payer), "", done));
     }
     if context.is_posted() {

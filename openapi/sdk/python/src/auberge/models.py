@@ -2413,6 +2413,10 @@ class ExportedAccount(Model):
     """
     The email address
     """
+    former_name: str | None = None
+    """
+    The name that the account had before
+    """
     id: str
     """
     `usr_…`

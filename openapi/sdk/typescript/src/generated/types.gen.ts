@@ -5749,6 +5749,10 @@ export type ExportedAccount = {
      */
     email: string;
     /**
+     * The name that the account had before
+     */
+    former_name?: string;
+    /**
      * `usr_…`
      */
     id: string;

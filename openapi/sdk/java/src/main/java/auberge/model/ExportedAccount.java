@@ -13,6 +13,8 @@ public final class ExportedAccount {
 
     @JsonProperty("email") private String email;
 
+    @JsonProperty("former_name") private String formerName;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("language") private String language;
@@ -50,6 +52,19 @@ public final class ExportedAccount {
     /** Sets {@link #email()}. */
     public ExportedAccount email(String email) {
         this.email = email;
+        return this;
+    }
+
+    /**
+     * The name that the account had before
+     */
+    public String formerName() {
+        return formerName;
+    }
+
+    /** Sets {@link #formerName()}. */
+    public ExportedAccount formerName(String formerName) {
+        this.formerName = formerName;
         return this;
     }
 
