@@ -77,6 +77,10 @@ export async function day() {
   const policy = "cancellation_policies.0";
   await edit("/terms", { [`${policy}.name`]: "Flexible", [`${policy}.cancellation.free_until_hours`]: "1", [`${policy}.cancellation.fee_percent`]: "100" });
   await edit("/rate-plans/new", { "prices.0.amount": "120", "prices.1.amount": "250" });
+  await hanna.page.goto(`${desk}/hotel`);
+  await save(hanna.page, { active: true });
+  await hanna.page.getByText("A VAT is missing").first().waitFor();
+  await edit("/taxes", { without_vat: true });
   await edit("", { active: true });
   assert.equal(await hanna.page.getByText("is off sale").count(), 0);
 
@@ -118,7 +122,7 @@ export async function day() {
   const phone = await book("Nora Later", 1, "Later, at the hotel");
   await rico.page.getByText(/^To pay: /).waitFor();
   const walkIn = await book("Walter Walk-in", 2, "Now, in cash");
-  await rico.page.getByRole("link", { name: /^Receipt R-/ }).waitFor();
+  await rico.page.getByRole("link", { name: /^Receipt TEST-R-/ }).waitFor();
 
   step("a guest books in Japanese, pays, and changes the dates later");
   const yuki = await person("yuki", { locale: "ja-JP" });
@@ -167,7 +171,7 @@ export async function day() {
   await rico.page.getByRole("button", { name: "Paid with the card terminal" }).click();
   await rico.notice(/100.* recorded as paid/);
   assert.equal(await rico.page.getByText(/^To pay: /).count(), 0);
-  const receipts = await rico.page.getByRole("link", { name: /^Receipt R-/ }).evaluateAll((links) => links.map((link) => link.href));
+  const receipts = await rico.page.getByRole("link", { name: /^Receipt TEST-R-/ }).evaluateAll((links) => links.map((link) => link.href));
   assert.equal(receipts.length, 3);
   const names = await Promise.all(receipts.map(async (href) => (await rico.page.request.get(href)).headers()["content-disposition"]));
   assert.notEqual(names[0], names[1], "each payment has a receipt of its own");

@@ -51,7 +51,7 @@ export async function desk() {
   await check("new");
   await page.getByRole("button", { name: "Book", exact: true }).click();
   await notice(page, "The booking for Wanda Walk-in is confirmed. It is paid");
-  await page.getByRole("link", { name: /^Receipt R-/ }).waitFor();
+  await page.getByRole("link", { name: /^Receipt TEST-R-/ }).waitFor();
   await page.locator("#notes").getByLabel("New note").fill("Asked for a kettle");
   await page.locator("#notes").getByRole("button", { name: "Add" }).click();
   await page.locator("#notes", { hasText: "Asked for a kettle" }).waitFor();

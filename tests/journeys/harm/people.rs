@@ -161,7 +161,8 @@ mod with_tools {
         let owner = register(&server, "owner@inn.example").await;
         verify(&server, &owner).await;
         server.operate(&["user", "grant", &owner.email, "--administrator"]).done();
-        let mut session = Session::begin(&server, &owner, "hotel:manage reservations:read").await;
+        let mut session =
+            Session::begin(&server, &owner, "hotel:manage reservations:read payments:write").await;
         server.stop();
         clock.shift("+11m");
         server.start().await;
@@ -176,6 +177,11 @@ mod with_tools {
             statuses.push(desk.staff.post(&desk.at("/reservations"), &booking).await.status);
         }
         assert_eq!(statuses[19..], [201, 403, 201]);
+
+        let booked = desk.book(nights(40, 1), json!({"guest": {"name": "Ola"}})).await;
+        let refunds = format!("{}/refunds", desk.pay(&booked, "pm_card_visa", 10_700).await);
+        desk.staff.post(&refunds, &json!({"amount": 1_000, "beyond_credit": "discount"})).await.expect(403);
+        assert_eq!(desk.balance(&booked).await, 0);
 
         let room_type = desk.get(&desk.at("")).await["room_types"][0].take();
         let prices = json!({"from": day(9), "to": day(9), "prices": [{"rate_plan_id": room_type["rate_plans"][0]["id"], "amount": 100}]});
