@@ -80,7 +80,11 @@ export async function day() {
   await hanna.page.goto(`${desk}/hotel`);
   await save(hanna.page, { active: true });
   await hanna.page.getByText("A VAT is missing").first().waitFor();
-  await edit("/taxes", { without_vat: true });
+  // The suggested taxes depend on the place, and would change the prices.
+  await hanna.page.goto(`${desk}/hotel/taxes`);
+  await hanna.page.locator("[name^='taxes.']").evaluateAll((fields) => fields.forEach((field) => field.remove()));
+  await save(hanna.page, { without_vat: true });
+  await hanna.notice("Saved.");
   await edit("", { active: true });
   assert.equal(await hanna.page.getByText("is off sale").count(), 0);
 

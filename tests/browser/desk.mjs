@@ -115,6 +115,8 @@ export async function desk() {
   await page.locator("#f-taxes-0-name[aria-invalid]").waitFor();
   const lastNight = inDays(90);
   await save(page, { "taxes.0.name": "VAT", "taxes.0.percent": "9,975", "taxes.0.base": "compound", "taxes.0.valid_until": lastNight });
+  await page.getByText("A VAT is missing").first().waitFor();
+  await save(page, { without_vat: true });
   // Bookings whose taxes change are shown first.
   if (await page.locator("[name=reviewed]").count()) await save(page);
   await notice(page, "Saved.");
