@@ -44,6 +44,7 @@ impl Service for Pdf {
     type Timer = ();
     type Note = ();
 
+    const RULES: u32 = 2;
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {

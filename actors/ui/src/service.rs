@@ -32,6 +32,7 @@ impl Service for Ui {
     type Timer = ForgetBooking;
     type Note = ();
 
+    const RULES: u32 = 2;
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn distribution() -> Option<Distribution> {
