@@ -1,22 +1,20 @@
 //! The clients that a hotel's managers create, list and revoke. See [`Client::hotel`] for which those are.
 
 use contracts::auth::{
-    ClientKind, ClientProfile, CreateClient, CreateHotelClient, GrantType, HOTEL_CLIENTS_MAX, NewHotelClient,
-    Refusal, RevokeClient, RevokeClientsOf, RevokeHotelClient, TakeOverHotelClient, is_for_hotel_clients,
+    ClientKind, ClientProfile, CreateClient, CreateHotelClient, GrantType, HOTEL_CLIENTS_MAX,
+    ListHotelClients, NewHotelClient, Refusal, RevokeClient, RevokeClientsOf, RevokeHotelClient,
+    TakeOverHotelClient, is_for_hotel_clients,
 };
 use contracts::{role_at, scope, staff_may};
 use domain::HotelId;
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
-use crate::apply;
-use crate::service::Auth;
 use crate::state::{CLIENTS, Client, HOTEL_CLIENTS};
+use crate::{Turn, apply};
 
-pub(crate) fn create(
-    turn: &mut Turn<'_, Auth>,
-    request: CreateHotelClient,
-) -> Result<ClientProfile, Refusal> {
+#[group::handler]
+fn create(turn: &mut Turn<'_>, request: CreateHotelClient) -> Result<ClientProfile, Refusal> {
     let CreateHotelClient { hotel, client: NewHotelClient { name, scopes }, secret_hash } = request;
     require(turn.caller(), hotel, scope::STAFF_WRITE)?;
     let is_withheld = |name: &&String| !is_for_hotel_clients(name) || !staff_may(turn.caller(), hotel, name);
@@ -39,10 +37,8 @@ pub(crate) fn create(
     apply::create_client::create_client(turn, new, Some(hotel))
 }
 
-pub(crate) fn revoke(
-    turn: &mut Turn<'_, Auth>,
-    request: RevokeHotelClient,
-) -> Result<ClientProfile, Refusal> {
+#[group::handler]
+fn revoke(turn: &mut Turn<'_>, request: RevokeHotelClient) -> Result<ClientProfile, Refusal> {
     let RevokeHotelClient { hotel, client_id } = request;
     require(turn.caller(), hotel, scope::STAFF_WRITE)?;
     if turn.get(&CLIENTS, &client_id).as_ref().and_then(Client::hotel) != Some(hotel) {
@@ -51,10 +47,8 @@ pub(crate) fn revoke(
     apply::revoke::client(turn, RevokeClient { client_id, expect: None }, Some(hotel))
 }
 
-pub(crate) fn take_over(
-    turn: &mut Turn<'_, Auth>,
-    request: &TakeOverHotelClient,
-) -> Result<ClientProfile, Refusal> {
+#[group::handler]
+fn take_over(turn: &mut Turn<'_>, request: &TakeOverHotelClient) -> Result<ClientProfile, Refusal> {
     let TakeOverHotelClient { hotel, client_id: id } = request;
     require(turn.caller(), *hotel, scope::STAFF_WRITE)?;
     let client =
@@ -70,7 +64,8 @@ pub(crate) fn take_over(
 }
 
 /// Roles change rarely, and a hotel has few clients, so it reads them all.
-pub(crate) fn revoke_of(turn: &mut Turn<'_, Auth>, request: &RevokeClientsOf) -> Result<(), Refusal> {
+#[group::handler]
+fn revoke_of(turn: &mut Turn<'_>, request: &RevokeClientsOf) -> Result<(), Refusal> {
     for ((hotel, client_id), ()) in turn.first(&HOTEL_CLIENTS, usize::MAX) {
         let is_theirs =
             turn.get(&CLIENTS, &client_id).is_some_and(|client| client.created_by == Some(request.user));
@@ -81,10 +76,11 @@ pub(crate) fn revoke_of(turn: &mut Turn<'_, Auth>, request: &RevokeClientsOf) ->
     Ok(())
 }
 
-pub(crate) fn list(
+#[group::handler]
+fn list(
     view: &View<'_>,
     caller: &Principal,
-    hotel: HotelId,
+    ListHotelClients { hotel, .. }: ListHotelClients,
 ) -> Result<Vec<ClientProfile>, Refusal> {
     require(caller, hotel, scope::STAFF_READ)?;
     let read =

@@ -71,3 +71,7 @@ pub use limits::ACCESS_TOKEN_SECS;
 pub use rest::{Dependencies, api};
 pub use sealed::sealed_value;
 pub use service::{Auth, Timer};
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Auth;
+type Turn<'a> = group::Turn<'a, Auth>;

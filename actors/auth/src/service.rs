@@ -3,12 +3,12 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use contracts::auth::{self, Answer, Command, Query, Refusal, Reply};
-use group::{Declaration, Service, Turn, View};
+use group::{Declaration, Service, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::{ClusterKey, IdTokenKey, SigningKey};
 
-use crate::{Effect, apply, hotel_clients, invariants, query, state};
+use crate::{Effect, Turn, apply, invariants, state};
 
 /// The service. Opened signing keys are in the replica's memory only.
 pub struct Auth {
@@ -89,63 +89,11 @@ impl Service for Auth {
     const TREES: &[&[Declaration]] = &[state::TREES];
     const RULES: u32 = 2;
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        match command {
-            Command::InstallKey(request) => apply::key::install(turn, request).map(Reply::from),
-            Command::KeyGenerated(request) => apply::key::generated(turn, request).map(Reply::from),
-            Command::RotateKeys(_) => apply::key::rotate(turn).map(Reply::from),
-            Command::WithdrawKey(request) => apply::key::withdraw(turn, &request).map(Reply::from),
-            Command::CreateClient(request) => {
-                apply::create_client::create_client(turn, request, None).map(Reply::from)
-            }
-            Command::RevokeClient(request) => apply::revoke::client(turn, request, None).map(Reply::from),
-            Command::CreateHotelClient(request) => hotel_clients::create(turn, request).map(Reply::from),
-            Command::TakeOverHotelClient(request) => {
-                hotel_clients::take_over(turn, &request).map(Reply::from)
-            }
-            Command::RevokeClientsOf(request) => hotel_clients::revoke_of(turn, &request).map(Reply::from),
-            Command::RevokeHotelClient(request) => hotel_clients::revoke(turn, request).map(Reply::from),
-            Command::IssueAuthorizationCode(request) => {
-                apply::authorize::issue_code(turn, request).map(Reply::from)
-            }
-            Command::ExchangeCode(request) => apply::exchange::exchange_code(turn, request).map(Reply::from),
-            Command::StartSession(request) => {
-                apply::session::start_ui_session(turn, request).map(Reply::from)
-            }
-            Command::RefreshSession(request) => apply::refresh::refresh(turn, request).map(Reply::from),
-            Command::EndSession(request) => apply::revoke::ui_session(turn, &request).map(Reply::from),
-            Command::RevokeRefreshToken(request) => {
-                apply::revoke::refresh_token(turn, &request).map(Reply::from)
-            }
-            Command::RevokeAccessToken(request) => {
-                apply::revoke::access_token(turn, request).map(Reply::from)
-            }
-            Command::UserChanged(request) => apply::revoke::user(turn, &request).map(Reply::from),
-            Command::EndAllSessions(_) => apply::revoke::all_sessions(turn).map(Reply::from),
-            Command::StartDeviceAuthorization(request) => {
-                apply::device::start(turn, request).map(Reply::from)
-            }
-            Command::DecideDeviceAuthorization(request) => {
-                apply::device::decide(turn, request).map(Reply::from)
-            }
-            Command::PollDeviceAuthorization(request) => apply::device::poll(turn, request).map(Reply::from),
-            Command::CountAttempt(request) => apply::attempt::count(turn, &request).map(Reply::from),
-            Command::AttemptSucceeded(request) => apply::attempt::succeeded(turn, &request).map(Reply::from),
-            Command::RotateClientSecret(request) => {
-                apply::rotate_secret::rotate_secret(turn, request).map(Reply::from)
-            }
-            Command::UpdateClient(request) => {
-                apply::update_client::update_client(turn, request).map(Reply::from)
-            }
-            Command::StartBrowserSession(request) => {
-                apply::session::start_in_browser(turn, request).map(Reply::from)
-            }
-            Command::PutSealed(request) => Ok(crate::sealed::put(turn, request).into()),
-            Command::EndOwnSessions(request) => apply::own_sessions::end(turn, &request).map(Reply::from),
-        }
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
         match timer {
             Timer::ForgetCode(hash) => apply::timers::forget_code(turn, &hash),
             Timer::ExpireSession(id) => apply::timers::expire_session(turn, id),
@@ -157,12 +105,12 @@ impl Service for Auth {
         }
     }
 
-    fn timer_secs_max(&self, turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+    fn timer_secs_max(&self, turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         apply::timers::secs_max(turn, timer)
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        query::answer(self, view, caller, query)
+        query.dispatch(self, (view, caller))
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {

@@ -13,14 +13,17 @@
 
 use std::collections::BTreeSet;
 
-use contracts::channels::{CatchUpPortals, Exchanged, FeedFetched, Provider};
+use contracts::channels::{
+    BookingApplied, CatchUpPortals, Connection, Disconnect, Exchanged, FeedFetched, Provider, Refusal,
+    RemoveFeed, RemoveFeedsOfRoom, UpdateConnection,
+};
 use contracts::reservations::{PortalProgress, ReportPortals};
 use domain::HotelId;
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
 use crate::state::{CATCH_UPS, CatchUp, FEEDS, LINKS, OPEN_MESSAGES, Resending};
-use crate::{Channels, Effect, Timer, feeds, inbox, sync};
+use crate::{Effect, Timer, Turn, feeds, inbox, sync};
 
 /// During a pause: the time between two reports, and between two fetches of a feed that fails.
 pub(crate) const RETRY_SECS: i64 = 30;
@@ -33,11 +36,12 @@ const OVERLAP_SECS: i64 = 60;
 /// The most hotels that the cluster's status names.
 const NOTICES_MAX: usize = 5;
 
-pub(crate) fn for_reservations(turn: &mut Turn<'_, Channels>, request: &CatchUpPortals) {
+#[group::handler]
+fn for_reservations(turn: &mut Turn<'_>, request: &CatchUpPortals) {
     begin(turn, request.hotel, Some(request.request), Some(request.since.plus_secs(-OVERLAP_SECS)));
 }
 
-pub(crate) fn after_own_loss(turn: &mut Turn<'_, Channels>) {
+pub(crate) fn after_own_loss(turn: &mut Turn<'_>) {
     let mut hotels = BTreeSet::new();
     let links = turn.scan(&LINKS, &(), usize::MAX);
     hotels.extend(links.into_iter().filter(|(_, link)| link.is_on).map(|(hotel, _)| hotel));
@@ -48,7 +52,7 @@ pub(crate) fn after_own_loss(turn: &mut Turn<'_, Channels>) {
     }
 }
 
-fn begin(turn: &mut Turn<'_, Channels>, hotel: HotelId, request: Option<u128>, since: Option<Timestamp>) {
+fn begin(turn: &mut Turn<'_>, hotel: HotelId, request: Option<u128>, since: Option<Timestamp>) {
     let earlier = turn.get(&CATCH_UPS, &hotel).unwrap_or_default();
     let unfinished = earlier.resending.and_then(|pass| pass.since);
     let row = CatchUp {
@@ -65,7 +69,7 @@ fn begin(turn: &mut Turn<'_, Channels>, hotel: HotelId, request: Option<u128>, s
     proceed(turn, hotel, row);
 }
 
-pub(crate) fn wake(turn: &mut Turn<'_, Channels>, hotel: HotelId, at: Timestamp) {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId, at: Timestamp) {
     let row = turn.get(&CATCH_UPS, &hotel).filter(|row| row.timer_at == at && row.progress.is_paused);
     let Some(row) = row else { return };
     for (feed, failed_at) in &row.feeds {
@@ -76,7 +80,8 @@ pub(crate) fn wake(turn: &mut Turn<'_, Channels>, hotel: HotelId, at: Timestamp)
     proceed(turn, hotel, row);
 }
 
-pub(crate) fn fetched(turn: &mut Turn<'_, Channels>, request: FeedFetched) {
+#[group::handler]
+fn fetched(turn: &mut Turn<'_>, request: FeedFetched) {
     let FeedFetched { hotel, feed, .. } = request;
     let has_failed = request.result.is_err();
     feeds::fetched(turn, request);
@@ -89,7 +94,8 @@ pub(crate) fn fetched(turn: &mut Turn<'_, Channels>, request: FeedFetched) {
     report(turn, hotel, row);
 }
 
-pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, request: Exchanged) {
+#[group::handler]
+fn exchanged(turn: &mut Turn<'_>, request: Exchanged) {
     let hotel = request.hotel;
     let has_listed = request.report.poll.is_some();
     let has_failed = request.report.failure.is_some();
@@ -102,14 +108,14 @@ pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, request: Exchanged) {
 }
 
 /// Stops waiting for a feed that was removed, or a connection that is off.
-pub(crate) fn review(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
+pub(crate) fn review(turn: &mut Turn<'_>, hotel: HotelId) {
     if let Some(row) = turn.get(&CATCH_UPS, &hotel) {
         report(turn, hotel, row);
     }
 }
 
 /// Sends the next messages, and sets the timer unless the pause is over.
-fn proceed(turn: &mut Turn<'_, Channels>, hotel: HotelId, mut row: CatchUp) {
+fn proceed(turn: &mut Turn<'_>, hotel: HotelId, mut row: CatchUp) {
     row.resending = row.resending.and_then(|pass| inbox::resend(turn, hotel, pass));
     let at = turn.now().plus_secs(if row.resending.is_some() { 0 } else { RETRY_SECS });
     row.timer_at = at;
@@ -119,7 +125,7 @@ fn proceed(turn: &mut Turn<'_, Channels>, hotel: HotelId, mut row: CatchUp) {
 }
 
 /// Stores and reports the progress, and returns whether the hotel is still paused.
-fn report(turn: &mut Turn<'_, Channels>, hotel: HotelId, mut row: CatchUp) -> bool {
+fn report(turn: &mut Turn<'_>, hotel: HotelId, mut row: CatchUp) -> bool {
     let now = turn.now();
     let link = turn.get(&LINKS, &hotel).filter(|link| link.is_on && link.reading.is_behind);
     let manager = link.map(|link| match link.provider {
@@ -161,4 +167,33 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
         )
     };
     view.all(&CATCH_UPS).filter(|(_, row)| !row.progress.is_paused).take(NOTICES_MAX).map(notice).collect()
+}
+
+// A change of a hotel's portals may end the wait for them.
+
+#[group::handler]
+fn remove_feed(turn: &mut Turn<'_>, request: &RemoveFeed) -> Result<(), Refusal> {
+    feeds::remove(turn, request).map(|()| review(turn, request.hotel))
+}
+
+#[group::handler]
+fn remove_feeds_of_room(turn: &mut Turn<'_>, request: &RemoveFeedsOfRoom) {
+    feeds::remove_of_room(turn, request);
+    review(turn, request.hotel);
+}
+
+#[group::handler]
+fn update_connection(turn: &mut Turn<'_>, request: UpdateConnection) -> Result<Box<Connection>, Refusal> {
+    sync::update(turn, request).inspect(|connection| review(turn, connection.hotel))
+}
+
+#[group::handler]
+fn disconnect(turn: &mut Turn<'_>, request @ Disconnect { hotel, .. }: Disconnect) -> Result<(), Refusal> {
+    sync::disconnect(turn, request).map(|()| review(turn, hotel))
+}
+
+#[group::handler]
+fn booking_applied(turn: &mut Turn<'_>, event @ BookingApplied { hotel, .. }: BookingApplied) {
+    crate::inbox::applied(turn, event);
+    sync::resume(turn, hotel);
 }

@@ -29,9 +29,13 @@ pub use feeds::read::read as read_feed;
 pub use transport::{Http, HttpRequest, HttpResponse, Transport};
 
 use contracts::channels::{Answer, Command, Provider, Query, Refusal, Reply};
-use group::{Service, Turn, View};
+use group::{Service, View};
 use protocol::{LostPeriod, Principal};
 use serde::{Deserialize, Serialize};
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Channels;
+type Turn<'a> = group::Turn<'a, Channels>;
 
 /// The state machine.
 #[derive(Debug, Clone, Copy, Default)]
@@ -76,58 +80,11 @@ impl Service for Channels {
     const TREES: &[&[group::Declaration]] = &[state::TREES];
     const RULES: u32 = 2;
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        match command {
-            Command::AddFeed(request) => return feeds::add(turn, request).map(Reply::from),
-            Command::RemoveFeed(request) => {
-                feeds::remove(turn, &request)?;
-                catch_up::review(turn, request.hotel);
-            }
-            Command::RemoveFeedsOfRoom(request) => {
-                feeds::remove_of_room(turn, &request);
-                catch_up::review(turn, request.hotel);
-            }
-            Command::RefreshFeed(request) => return feeds::refresh(turn, &request).map(Reply::from),
-            Command::FeedFetched(request) => catch_up::fetched(turn, request),
-            Command::Connect(request) => return sync::connect(turn, request).map(Reply::from),
-            Command::UpdateConnection(request) => {
-                let connection = sync::update(turn, request)?;
-                catch_up::review(turn, connection.hotel);
-                return Ok(connection.into());
-            }
-            Command::Disconnect(request) => {
-                let hotel = request.hotel;
-                sync::disconnect(turn, request)?;
-                catch_up::review(turn, hotel);
-            }
-            Command::CompareConnection(request) => {
-                return sync::compare(turn, request.hotel).map(Reply::from);
-            }
-            Command::CloseConnection(request) => return sync::close(turn, request).map(Reply::from),
-            Command::ReplaceWebhookKey(request) => {
-                return sync::replace_webhook_key(turn, request).map(Reply::from);
-            }
-            Command::StoreCredential(request) => return sync::vault::store(turn, request).map(Reply::from),
-            Command::PokeConnection(request) => sync::poke(turn, request.hotel),
-            Command::AriChanged(request) => sync::ari_changed(turn, request),
-            Command::AnnounceWrite(request) => return sync::announce(turn, request).map(Reply::from),
-            Command::Exchanged(request) => catch_up::exchanged(turn, request),
-            Command::DeliverBooking(request) => return inbox::deliver(turn, request).map(Reply::from),
-            Command::ResolveMessage(request) => {
-                return inbox::resolve::resolve(turn, request).map(Reply::from);
-            }
-            Command::BookingApplied(event) => {
-                let hotel = event.hotel;
-                inbox::applied(turn, event);
-                sync::resume(turn, hotel);
-            }
-            Command::EraseMessages(request) => inbox::privacy::erase(turn, request),
-            Command::CatchUpPortals(request) => catch_up::for_reservations(turn, &request),
-        }
-        Ok(Reply::Done(()))
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
         match timer {
             Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
             Timer::Exchange { hotel, at } => sync::fire(turn, hotel, at),
@@ -136,11 +93,11 @@ impl Service for Channels {
         }
     }
 
-    fn catch_up(&self, turn: &mut Turn<'_, Self>, _lost: LostPeriod) {
+    fn catch_up(&self, turn: &mut Turn<'_>, _lost: LostPeriod) {
         catch_up::after_own_loss(turn);
     }
 
-    fn timer_secs_max(&self, _turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+    fn timer_secs_max(&self, _turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         Some(match timer {
             Timer::FetchFeed(..) => contracts::channels::FEED_INTERVAL_SECS,
             Timer::Exchange { .. } => sync::COMPARE_SECS,
@@ -150,18 +107,7 @@ impl Service for Channels {
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        match query {
-            Query::ListFeeds(request) => feeds::list(view, caller, &request).map(Answer::from),
-            Query::GetConnection(request) => sync::get(view, caller, request.hotel).map(Answer::from),
-            Query::GetWebhookSerial(request) => sync::webhook_serial(view, request.hotel).map(Answer::from),
-            Query::HasConnections(_) => Ok(view.all(&state::LINKS).next().is_some().into()),
-            Query::AwaitBooking(request) => {
-                inbox::queries::of_booking(view, caller, &request).map(Answer::from)
-            }
-            Query::GetMessage(request) => inbox::queries::get(view, caller, &request).map(Answer::from),
-            Query::ListMessages(request) => inbox::queries::list(view, caller, &request).map(Answer::from),
-            Query::FindGuestMessages(request) => Ok(inbox::privacy::find(view, &request).into()),
-        }
+        query.dispatch(self, (view, caller))
     }
 
     fn cost(query: &Query) -> group::Cost {

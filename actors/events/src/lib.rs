@@ -33,9 +33,13 @@ pub use webhook::{AddressRule, Keys};
 
 use contracts::events::{Answer, Command, Publish, Query, Refusal, Reply};
 use domain::EndpointId;
-use group::{Cost, IsFinal, Service, Turn, View};
+use group::{IsFinal, Service, View};
 use protocol::{LostPeriod, Principal};
 use serde::{Deserialize, Serialize};
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Events;
+type Turn<'a> = group::Turn<'a, Events>;
 
 /// The state machine.
 #[derive(Debug, Clone, Copy, Default)]
@@ -72,11 +76,11 @@ impl Service for Events {
     const TREES: &[&[group::Declaration]] = &[state::TREES];
     const RULES: u32 = 2;
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        apply::dispatch(turn, command)
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
         match timer {
             Timer::RemoveOld => apply::remove_old(turn),
             Timer::Retry(endpoint) => apply::retry(turn, endpoint),
@@ -85,11 +89,11 @@ impl Service for Events {
         }
     }
 
-    fn catch_up(&self, turn: &mut Turn<'_, Self>, lost: LostPeriod) {
+    fn catch_up(&self, turn: &mut Turn<'_>, lost: LostPeriod) {
         apply::announce_gap(turn, Publish::gap(lost));
     }
 
-    fn timer_secs_max(&self, _turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+    fn timer_secs_max(&self, _turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         Some(match timer {
             Timer::RemoveOld => limits::EVENT_SECS,
             Timer::Retry(_) => limits::RETRY_SECS_MAX,
@@ -99,17 +103,7 @@ impl Service for Events {
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        query::dispatch(view, caller, query)
-    }
-
-    fn cost(query: &Query) -> Cost {
-        match query {
-            // A filter may exclude thousands of events.
-            Query::ListEvents(_) | Query::ListDeliveries(_) | Query::ListSecurityEntries(_) => Cost::Heavy,
-            Query::OpenFeed(_) | Query::FollowFeed(_) | Query::GetEndpoint(_) | Query::ListEndpoints(_) => {
-                Cost::Disk
-            }
-        }
+        query.dispatch(self, (view, caller))
     }
 
     fn long_poll(query: &Query) -> Option<IsFinal<Self>> {

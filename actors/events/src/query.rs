@@ -1,41 +1,22 @@
 //! Queries.
 
 use contracts::events::{
-    Answer, Delivery, DeliveryPage, Endpoint, Event, EventList, EventObject, EventType, Filter, FollowedFeed,
-    ListDeliveries, ListEndpoints, ListEvents, OpenedFeed, Query, Refusal, Viewer,
+    Delivery, DeliveryPage, Endpoint, Event, EventList, EventObject, EventType, Filter, FollowFeed,
+    FollowedFeed, GetEndpoint, ListDeliveries, ListEndpoints, ListEvents, OpenFeed, OpenedFeed, Refusal,
+    Viewer,
 };
 use domain::{EndpointId, EventId};
 use group::{View, merged};
 use protocol::Principal;
 
-use crate::security_log;
 use crate::state::{
     AUDIENCES, DELIVERIES, DELIVERIES_BY_STATUS, ENDPOINTS, EVENTS, EndpointRow, FEED, LISTS,
 };
 
-pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-    let viewer = Viewer::of(caller);
-    Ok(match query {
-        Query::ListEvents(request) => {
-            request.filter.check(caller)?;
-            list_events(view, &viewer, request)?.into()
-        }
-        Query::OpenFeed(_) => {
-            let latest = view.get(&FEED, &0).unwrap_or_default().latest;
-            OpenedFeed { viewer, latest }.into()
-        }
-        Query::FollowFeed(request) => {
-            let events = view.scan_after(&EVENTS, &(), &request.after, false).take(request.limit.into());
-            FollowedFeed { events: events.map(|(_, event)| event).collect() }.into()
-        }
-        Query::GetEndpoint(request) => Box::new(find_own(view, &viewer, request.endpoint)?.endpoint).into(),
-        Query::ListEndpoints(request) => list_endpoints(view, &viewer, &request).into(),
-        Query::ListDeliveries(request) => list_deliveries(view, &viewer, &request)?.into(),
-        Query::ListSecurityEntries(request) => security_log::list(view, caller, &request)?.into(),
-    })
-}
-
-fn list_events(view: &View<'_>, viewer: &Viewer, request: ListEvents) -> Result<EventList, Refusal> {
+#[group::handler]
+fn list_events(view: &View<'_>, caller: &Principal, request: ListEvents) -> Result<EventList, Refusal> {
+    request.filter.check(caller)?;
+    let viewer = &Viewer::of(caller);
     let ListEvents { after, limit, filter } = request;
     let feed = view.get(&FEED, &0).unwrap_or_default();
     if after.is_some_and(|after| after < feed.removed) {
@@ -74,7 +55,9 @@ fn find_own(view: &View<'_>, viewer: &Viewer, endpoint: EndpointId) -> Result<En
     found.ok_or(Refusal::NoSuchEndpoint)
 }
 
-fn list_endpoints(view: &View<'_>, viewer: &Viewer, request: &ListEndpoints) -> Vec<Endpoint> {
+#[group::handler]
+fn list_endpoints(view: &View<'_>, caller: &Principal, request: &ListEndpoints) -> Vec<Endpoint> {
+    let viewer = &Viewer::of(caller);
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
     let prefix = (audience,);
     let after = (audience, request.after.unwrap_or(EndpointId(0)));
@@ -83,11 +66,13 @@ fn list_endpoints(view: &View<'_>, viewer: &Viewer, request: &ListEndpoints) -> 
     rows.take(request.limit.into()).map(|row| row.endpoint).collect()
 }
 
+#[group::handler]
 fn list_deliveries(
     view: &View<'_>,
-    viewer: &Viewer,
+    caller: &Principal,
     request: &ListDeliveries,
 ) -> Result<DeliveryPage, Refusal> {
+    let viewer = &Viewer::of(caller);
     let endpoint = find_own(view, viewer, request.endpoint)?.endpoint.id;
     let before = request.before.unwrap_or(EventId(u128::MAX));
     let limit = usize::from(request.limit);
@@ -118,4 +103,20 @@ pub(crate) fn wants(row: &EndpointRow, event: &Event) -> bool {
 pub(crate) fn may_get(row: &EndpointRow, event: &Event) -> bool {
     let object = &event.change.object;
     row.viewer.may_see(object) || *object == EventObject::Endpoint(row.endpoint.id)
+}
+
+#[group::handler]
+fn open_feed(view: &View<'_>, caller: &Principal, _: OpenFeed) -> OpenedFeed {
+    OpenedFeed { viewer: Viewer::of(caller), latest: view.get(&FEED, &0).unwrap_or_default().latest }
+}
+
+#[group::handler]
+fn follow_feed(view: &View<'_>, request: FollowFeed) -> FollowedFeed {
+    let events = view.scan_after(&EVENTS, &(), &request.after, false).take(request.limit.into());
+    FollowedFeed { events: events.map(|(_, event)| event).collect() }
+}
+
+#[group::handler]
+fn get_endpoint(view: &View<'_>, caller: &Principal, request: GetEndpoint) -> Result<Box<Endpoint>, Refusal> {
+    Ok(Box::new(find_own(view, &Viewer::of(caller), request.endpoint)?.endpoint))
 }

@@ -8,16 +8,17 @@ use contracts::events::{
 };
 use contracts::{scope, staff_may};
 use domain::{EventId, SecurityEntryId};
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
 use crate::state::{
     ENTRIES_BY_HOTEL, ENTRIES_BY_KIND, ENTRIES_BY_PARTY, ENTRY_COUNTS, LATEST_REPEATS, LATEST_SECURITY_ENTRY,
     SECURITY_ENTRIES, limits, party_key, repeat_key,
 };
-use crate::{Events, Timer};
+use crate::{Timer, Turn};
 
-pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
+#[group::handler]
+fn record(turn: &mut Turn<'_>, action: RecordSecurityEntry) {
     let latest = repeat_key(&action).and_then(|key| turn.scan(&LATEST_REPEATS, &key, 1).pop());
     let latest = latest.and_then(|(_, id)| turn.get(&SECURITY_ENTRIES, &id));
     if let Some(mut entry) = latest
@@ -44,7 +45,7 @@ pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
 }
 
 /// Removes the entries that are older than a year.
-pub(crate) fn remove_old(turn: &mut Turn<'_, Events>) {
+pub(crate) fn remove_old(turn: &mut Turn<'_>) {
     let now = turn.now();
     let due_at = |id: SecurityEntryId| EventId(id.0).time().plus_secs(limits::SECURITY_ENTRY_SECS);
     for (id, _) in turn.scan_while(&SECURITY_ENTRIES, &(), None, limits::REMOVED_MAX, |id| due_at(*id) <= now)
@@ -58,11 +59,8 @@ pub(crate) fn remove_old(turn: &mut Turn<'_, Events>) {
     }
 }
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListSecurityEntries,
-) -> Result<SecurityPage, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListSecurityEntries) -> Result<SecurityPage, Refusal> {
     let is_manager = request.filter.hotel.is_some_and(|hotel| staff_may(caller, hotel, scope::STAFF_READ));
     if is_manager || caller.has_scope(scope::CLUSTER_MANAGE) {
         return Ok(find(view, request));

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use contracts::payments::{AccountSecrets, BankAccount, HotelBank, Pass, Refusal};
+use contracts::payments::{
+    AccountSecrets, BankAccount, GetHotelBank, HotelBank, ListBankAccounts, Pass, Refusal,
+};
 use contracts::{scope, staff_may};
-use domain::HotelId;
 use group::View;
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -34,7 +35,12 @@ pub(crate) struct Account {
     pub saved_at: Timestamp,
 }
 
-pub(crate) fn list(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Result<Vec<BankAccount>, Refusal> {
+#[group::handler]
+fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    ListBankAccounts { hotel, .. }: ListBankAccounts,
+) -> Result<Vec<BankAccount>, Refusal> {
     if !staff_may(caller, hotel, scope::BANK_DETAILS_WRITE) {
         return Err(Refusal::NotYourHotel);
     }
@@ -51,7 +57,8 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Resul
     Ok(accounts)
 }
 
-pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId) -> HotelBank {
+#[group::handler]
+fn of_hotel(view: &View<'_>, GetHotelBank { hotel, .. }: GetHotelBank) -> HotelBank {
     let current = view.scan(&ACCOUNTS, &hotel).find(|(_, account)| account.ended_at.is_none());
     HotelBank {
         publishable_key: current.map(|(_, account)| account.secrets.keys.publishable_key),

@@ -15,7 +15,8 @@ use crate::state::{
 use crate::{access, limits};
 
 /// Whether this shard has a record of each of the objects.
-pub(crate) fn are_recorded(view: &View<'_>, request: &AreRecorded) -> Vec<bool> {
+#[group::handler]
+fn are_recorded(view: &View<'_>, request: &AreRecorded) -> Vec<bool> {
     request.objects.iter().take(PAGE_MAX as usize).map(|object| is_recorded(view, object)).collect()
 }
 
@@ -49,7 +50,8 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
 }
 
 /// The payments in this shard that have one of the given intents.
-pub(crate) fn intent_payments(view: &View<'_>, request: &FindIntentPayments) -> Vec<IntentPayment> {
+#[group::handler]
+fn intent_payments(view: &View<'_>, request: &FindIntentPayments) -> Vec<IntentPayment> {
     let mut found = Vec::new();
     for intent in request.intents.iter().take(PAGE_MAX as usize) {
         let prefix = (intent_key(intent),);
@@ -67,7 +69,8 @@ fn was_charged_twice(view: &View<'_>, payment: PaymentId) -> bool {
 }
 
 /// One page of the captured payments that changed in a period.
-pub(crate) fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<CapturedPayment> {
+#[group::handler]
+fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<CapturedPayment> {
     let after = request.after.map(|after| (after.created_at, after.payment));
     let after = after.unwrap_or((request.from, PaymentId(0)));
     let rows = view.scan_after(&LISTS, &(ALL, CHANGED), &(ALL, CHANGED, after.0, after.1), false);
@@ -77,7 +80,18 @@ pub(crate) fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<Capt
 }
 
 /// One page of the findings that the caller may see, newest first.
-pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListFindings) -> Vec<Finding> {
+#[group::handler]
+fn list_findings_for_staff(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListFindings,
+) -> Result<Vec<Finding>, Refusal> {
+    crate::access::reads_a_hotel(caller)
+        .then(|| list_findings(view, caller, request))
+        .ok_or(Refusal::NotYourHotel)
+}
+
+fn list_findings(view: &View<'_>, caller: &Principal, request: &ListFindings) -> Vec<Finding> {
     let index = if request.open { &OPEN_FINDINGS } else { &FINDINGS_BY_TIME };
     let after = request
         .after
@@ -89,7 +103,8 @@ pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListF
 }
 
 /// A shard has few open findings, so they have no index by hotel.
-pub(crate) fn list_hotel_findings(
+#[group::handler]
+fn list_hotel_findings(
     view: &View<'_>,
     caller: &Principal,
     request: ListHotelFindings,
@@ -104,11 +119,8 @@ pub(crate) fn list_hotel_findings(
 }
 
 /// A finding that the caller may see, with its payment.
-pub(crate) fn get_finding(
-    view: &View<'_>,
-    caller: &Principal,
-    request: GetFinding,
-) -> Result<FindingDetails, Refusal> {
+#[group::handler]
+fn get_finding(view: &View<'_>, caller: &Principal, request: GetFinding) -> Result<FindingDetails, Refusal> {
     let may = |finding: &Finding| {
         caller.as_service() == Some("payments") || access::may(caller, finding.hotel, scope::PAYMENTS_READ)
     };

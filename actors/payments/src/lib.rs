@@ -68,9 +68,13 @@ pub use state::limits;
 
 use contracts::payments::{Answer, Command, Pass, Query, RecoveryRecord, Refusal, Reply};
 use domain::{Money, PaymentId, RefundId, ReservationId};
-use group::{Distribution, IsFinal, RowKey, Service, Turn, View};
+use group::{Distribution, IsFinal, RowKey, Service, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Payments;
+type Turn<'a> = group::Turn<'a, Payments>;
 
 /// The state machine. It has no settings, because replicas with different settings would diverge.
 #[derive(Debug, Clone, Copy, Default)]
@@ -192,15 +196,16 @@ impl Service for Payments {
         Some(shards::distribution())
     }
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        apply::dispatch(turn, command)
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        apply::numbering::notice_gap(turn);
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
         apply::fire(turn, timer);
     }
 
-    fn catch_up(&self, turn: &mut Turn<'_, Self>, lost: protocol::LostPeriod) {
+    fn catch_up(&self, turn: &mut Turn<'_>, lost: protocol::LostPeriod) {
         let mut compared = turn.get(&state::RECONCILED, &0).unwrap_or_default();
         compared.lost = Some(lost);
         apply::numbering::notice_gap(turn);
@@ -209,13 +214,13 @@ impl Service for Payments {
         turn.emit(0, contracts::events::Publish::gap(lost));
     }
 
-    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+    fn redact(&self, turn: &Turn<'_>, reply: &mut Reply) {
         if let Reply::Finding(stored) = reply {
             stored.note = turn.get(&state::FINDINGS, &stored.payment).and_then(|present| present.note);
         }
     }
 
-    fn timer_secs_max(&self, _turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+    fn timer_secs_max(&self, _turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         Some(match timer {
             Timer::Expire(_) => limits::PAY_WITHIN_SECS,
             Timer::Recheck(_) => limits::RECHECK_SECS_MAX,
@@ -230,7 +235,7 @@ impl Service for Payments {
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        query::dispatch(view, caller, query)
+        query.dispatch(self, (view, caller))
     }
 
     fn cost(query: &Query) -> group::Cost {

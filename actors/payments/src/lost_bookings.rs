@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use contracts::payments::{BookedRooms, Finding, FindingKind, HoldLostRooms, LostBookings};
+use contracts::payments::{BookedRooms, Finding, FindingKind, HoldLostRooms, ListLostBookings, LostBookings};
 use domain::ReservationId;
 use group::View;
 
@@ -51,7 +51,8 @@ pub(crate) fn held_rooms(view: &View<'_>, finding: &Finding) -> Vec<BookedRooms>
 }
 
 /// Includes the settled ones, whose rooms `reservations` may hold again after its own loss of data.
-pub(crate) fn list(view: &View<'_>) -> LostBookings {
+#[group::handler]
+fn list(view: &View<'_>, _: ListLostBookings) -> LostBookings {
     let matters = |finding: &Finding| finding.kind == FindingKind::BookingLost || finding.outcome.is_none();
     let findings = view.all(&FINDINGS).map(|(_, finding)| finding).filter(matters);
     let reservations: BTreeSet<_> = findings.map(|finding| finding.reservation).collect();

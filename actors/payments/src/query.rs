@@ -2,10 +2,14 @@
 
 use std::cmp::Reverse;
 
-use contracts::payments::GuestPayment;
 use contracts::payments::{
-    Answer, GetPayment, GetReceipt, GetRefundReceipt, ListPayments, ListReservationPayments, Payment,
-    PaymentCursor, PaymentPage, PaymentStatus, Query, Receipt, Refusal,
+    AccountSecrets, AwaitPayment, BankMode, FindGuestPayments, GetAccountSecrets, GetBankMode, GetEpoch,
+    GetLastReceipt, GetReconciledUntil, GetReconciliationHealth, GuestPayment, ListChangedPayments,
+    ListGuestPayments, ReconciledUntil, ReconciliationHealth,
+};
+use contracts::payments::{
+    GetPayment, GetReceipt, GetRefundReceipt, ListPayments, ListReservationPayments, Payment, PaymentCursor,
+    PaymentPage, PaymentStatus, Receipt, Refusal,
 };
 use contracts::privacy::Scanned;
 use contracts::{hotels_of, scope};
@@ -14,7 +18,6 @@ use group::{View, merged};
 use protocol::{Principal, Timestamp};
 
 use crate::access;
-use crate::comparison;
 use crate::receipt;
 use crate::refund_receipt;
 use crate::state::{
@@ -24,64 +27,6 @@ use crate::state::{
 
 /// The maximum page size, including one extra payment that shows whether there is a next page.
 const PAGE_MAX: u32 = 101;
-
-pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-    Ok(match query {
-        Query::GetPayment(request) => get_payment(view, caller, &request)?.into(),
-        Query::ListReservationPayments(request) => list_reservation_payments(view, caller, &request).into(),
-        Query::ListPayments(request) => list_payments(view, caller, &request, None)?.items.into(),
-        Query::ListChangedPayments(request) => {
-            list_payments(view, caller, &request.list, Some(request.updated_since))?.into()
-        }
-        Query::GetReceipt(request) => get_receipt(view, caller, &request)?.into(),
-        Query::FindGuestPayments(request) => {
-            let prefix = (request.address.key(),);
-            let after = (prefix.0, PaymentId(request.after.unwrap_or_default()));
-            let rows = view.scan_after(&crate::state::BY_ADDRESS, &prefix, &after, false);
-            let rows = rows.filter_map(|((_, id), ())| Some((id.0, view.get(&PAYMENTS, &id)?)));
-            let select =
-                |record: Record| record.has_address(request.address).then(|| with_guest(view, &record));
-            Scanned::of(rows, select).into()
-        }
-        Query::ListGuestPayments(request) => {
-            let records = view
-                .scan(&OF_RESERVATION, &request.reservation)
-                .filter_map(|((_, id), ())| view.get(&PAYMENTS, &id));
-            records.map(|record| with_guest(view, &record)).collect::<Vec<_>>().into()
-        }
-        Query::GetLastReceipt(request) => {
-            if !contracts::staff_may(caller, request.hotel, contracts::scope::RESERVATIONS_READ) {
-                return Err(Refusal::NotYourHotel);
-            }
-            let last = view.get(&crate::state::LAST_RECEIPT, &request.hotel).unwrap_or_default();
-            last.shown().map(crate::state::receipt_number).into()
-        }
-        Query::GetBankMode(_) => view.get(&BANK, &0).into(),
-        Query::GetRefundReceipt(request) => get_refund_receipt(view, caller, &request)?.into(),
-        Query::GetReconciledUntil(_) => {
-            view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation()).into()
-        }
-        Query::GetReconciliationHealth(_) => {
-            view.get(&RECONCILIATION, &0).map(|progress| progress.health).into()
-        }
-        Query::AreRecorded(request) => comparison::are_recorded(view, &request).into(),
-        Query::FindIntentPayments(request) => comparison::intent_payments(view, &request).into(),
-        Query::ListLostBookings(_) => crate::lost_bookings::list(view).into(),
-        Query::ListCaptured(request) => comparison::list_captured(view, &request).into(),
-        Query::ListHotelFindings(request) => comparison::list_hotel_findings(view, caller, request)?.into(),
-        Query::ListFindings(_) if !access::reads_a_hotel(caller) => return Err(Refusal::NotYourHotel),
-        Query::ListFindings(request) => comparison::list_findings(view, caller, &request).into(),
-        Query::GetFinding(request) => comparison::get_finding(view, caller, request)?.into(),
-        Query::ListBankAccounts(request) => crate::accounts::list(view, caller, request.hotel)?.into(),
-        Query::GetHotelBank(request) => crate::accounts::of_hotel(view, request.hotel).into(),
-        Query::GetAccountSecrets(request) => {
-            view.get(&crate::state::ACCOUNTS, &request.account).map(|account| account.secrets).into()
-        }
-        Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
-        Query::AwaitPayment(request) if !view.has(&PAYMENTS, &request.payment) => Answer::Awaited(None),
-        Query::AwaitPayment(request) => Some(visible(view, caller, request.payment)?.to_payment()).into(),
-    })
-}
 
 fn with_guest(view: &View<'_>, record: &Record) -> GuestPayment {
     let guest =
@@ -98,10 +43,12 @@ fn with_guest(view: &View<'_>, record: &Record) -> GuestPayment {
     }
 }
 
+#[group::handler]
 fn get_payment(view: &View<'_>, caller: &Principal, request: &GetPayment) -> Result<Payment, Refusal> {
     Ok(visible(view, caller, request.payment)?.to_payment())
 }
 
+#[group::handler]
 fn list_reservation_payments(
     view: &View<'_>,
     caller: &Principal,
@@ -112,10 +59,12 @@ fn list_reservation_payments(
     records.map(|record| record.to_payment()).collect()
 }
 
+#[group::handler]
 fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Result<Receipt, Refusal> {
     receipt::receipt(view, &with_documents(view, caller, request.payment)?)
 }
 
+#[group::handler]
 fn get_refund_receipt(
     view: &View<'_>,
     caller: &Principal,
@@ -196,4 +145,82 @@ fn readers(caller: &Principal, hotel: Option<HotelId>) -> Vec<u64> {
     }
     let hotels = hotels_of(caller, scope::PAYMENTS_READ).into_iter().filter(|_| hotel.is_none());
     hotels.map(of_hotel).chain([reader_key(caller.effective_subject())]).collect()
+}
+
+#[group::handler]
+fn list_page(view: &View<'_>, caller: &Principal, request: &ListPayments) -> Result<Vec<Payment>, Refusal> {
+    Ok(list_payments(view, caller, request, None)?.items)
+}
+
+#[group::handler]
+fn list_changed(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListChangedPayments,
+) -> Result<PaymentPage, Refusal> {
+    list_payments(view, caller, &request.list, Some(request.updated_since))
+}
+
+#[group::handler]
+fn find_guest_payments(view: &View<'_>, request: FindGuestPayments) -> Scanned<GuestPayment> {
+    let prefix = (request.address.key(),);
+    let after = (prefix.0, PaymentId(request.after.unwrap_or_default()));
+    let rows = view.scan_after(&crate::state::BY_ADDRESS, &prefix, &after, false);
+    let rows = rows.filter_map(|((_, id), ())| Some((id.0, view.get(&PAYMENTS, &id)?)));
+    Scanned::of(rows, |record: Record| record.has_address(request.address).then(|| with_guest(view, &record)))
+}
+
+#[group::handler]
+fn list_guest_payments(view: &View<'_>, request: ListGuestPayments) -> Vec<GuestPayment> {
+    let records =
+        view.scan(&OF_RESERVATION, &request.reservation).filter_map(|((_, id), ())| view.get(&PAYMENTS, &id));
+    records.map(|record| with_guest(view, &record)).collect()
+}
+
+#[group::handler]
+fn get_last_receipt(
+    view: &View<'_>,
+    caller: &Principal,
+    request: GetLastReceipt,
+) -> Result<Option<String>, Refusal> {
+    if !contracts::staff_may(caller, request.hotel, contracts::scope::RESERVATIONS_READ) {
+        return Err(Refusal::NotYourHotel);
+    }
+    let last = view.get(&crate::state::LAST_RECEIPT, &request.hotel).unwrap_or_default();
+    Ok(last.shown().map(crate::state::receipt_number))
+}
+
+#[group::handler]
+fn get_bank_mode(view: &View<'_>, _: GetBankMode) -> Option<BankMode> {
+    view.get(&BANK, &0)
+}
+
+#[group::handler]
+fn get_reconciled_until(view: &View<'_>, _: GetReconciledUntil) -> ReconciledUntil {
+    view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation())
+}
+
+#[group::handler]
+fn get_reconciliation_health(view: &View<'_>, _: GetReconciliationHealth) -> Option<ReconciliationHealth> {
+    view.get(&RECONCILIATION, &0).map(|progress| progress.health)
+}
+
+#[group::handler]
+fn get_account_secrets(view: &View<'_>, request: GetAccountSecrets) -> Option<AccountSecrets> {
+    view.get(&crate::state::ACCOUNTS, &request.account).map(|account| account.secrets)
+}
+
+#[group::handler]
+fn get_epoch(view: &View<'_>, _: GetEpoch) -> Option<Timestamp> {
+    view.get(&EPOCH, &0)
+}
+
+#[group::handler]
+fn await_payment(
+    view: &View<'_>,
+    caller: &Principal,
+    request: AwaitPayment,
+) -> Result<Option<Payment>, Refusal> {
+    let has_arrived = view.has(&PAYMENTS, &request.payment);
+    has_arrived.then(|| Ok(visible(view, caller, request.payment)?.to_payment())).transpose()
 }

@@ -31,12 +31,29 @@ pub use rest::{ALL as PROBLEMS, api};
 
 use contracts::pdf::{Answer, CheckTemplate, Command, Query, Refusal, RenderDocument, Reply, owners};
 use contracts::scope;
-use group::{Cost, Service, Turn, View};
+use group::{Service, View};
 use protocol::Principal;
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Pdf;
+type Turn<'a> = group::Turn<'a, Pdf>;
 
 /// The state machine.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Pdf;
+
+#[group::handler]
+fn render(view: &View<'_>, caller: &Principal, request: RenderDocument) -> Result<Vec<u8>, Refusal> {
+    let RenderDocument { template, data_json, issued } = request;
+    let purpose = purpose(caller, &template)?;
+    let source = query::get(view, &contracts::pdf::GetTemplate { name: template.clone() })?.source;
+    document::with_fallback(&template, &source, &data_json, issued.as_deref(), purpose)
+}
+
+#[group::handler]
+fn check(CheckTemplate { name, source }: CheckTemplate) -> Result<(), Refusal> {
+    document::check(&name, &source)
+}
 
 impl Service for Pdf {
     type Contract = contracts::pdf::Pdf;
@@ -47,36 +64,14 @@ impl Service for Pdf {
     const RULES: u32 = 2;
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        match command {
-            Command::PutTemplate(request) => apply::put(turn, request).map(Reply::from),
-            Command::DeleteTemplate(request) => apply::delete(turn, &request).map(Reply::from),
-        }
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, _turn: &mut Turn<'_, Self>, (): ()) {}
+    fn fire(&self, _turn: &mut Turn<'_>, (): ()) {}
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        match query {
-            Query::ListTemplates(request) => Ok(query::list(view, &request).into()),
-            Query::GetTemplate(request) => query::get(view, &request.name).map(Answer::from),
-            Query::RenderDocument(RenderDocument { template, data_json, issued }) => {
-                let purpose = purpose(caller, &template)?;
-                let source = query::get(view, &template)?.source;
-                document::with_fallback(&template, &source, &data_json, issued.as_deref(), purpose)
-                    .map(Answer::from)
-            }
-            Query::CheckTemplate(CheckTemplate { name, source }) => {
-                document::check(&name, &source).map(Answer::from)
-            }
-        }
-    }
-
-    fn cost(query: &Query) -> Cost {
-        match query {
-            Query::RenderDocument(_) | Query::CheckTemplate(_) => Cost::Heavy,
-            Query::ListTemplates(_) | Query::GetTemplate(_) => Cost::Disk,
-        }
+        query.dispatch(self, (view, caller))
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::pdf::{ListTemplates, Refusal, Summary, Template, TemplatePage};
+use contracts::pdf::{GetTemplate, ListTemplates, Refusal, Summary, Template, TemplatePage};
 use group::View;
 
 use crate::builtin;
@@ -12,7 +12,8 @@ use crate::state::{SOURCES, TEMPLATES, summary};
 const PAGE_MAX: u16 = 101;
 
 /// The templates after a name, including built-in ones.
-pub(crate) fn list(view: &View<'_>, request: &ListTemplates) -> TemplatePage {
+#[group::handler]
+fn list(view: &View<'_>, request: &ListTemplates) -> TemplatePage {
     let limit = usize::from(request.limit.clamp(1, PAGE_MAX));
     let after = request.after.as_deref();
     let mut all: BTreeMap<String, Summary> =
@@ -29,7 +30,8 @@ pub(crate) fn list(view: &View<'_>, request: &ListTemplates) -> TemplatePage {
 }
 
 /// One template: the stored one, otherwise the built-in one.
-pub(crate) fn get(view: &View<'_>, name: &str) -> Result<Template, Refusal> {
+#[group::handler]
+pub(crate) fn get(view: &View<'_>, GetTemplate { name, .. }: &GetTemplate) -> Result<Template, Refusal> {
     let name = name.to_owned();
     if let (Some(kept), Some(source)) = (view.get(&TEMPLATES, &name), view.get(&SOURCES, &name)) {
         return Ok(Template { summary: summary(&name, Some(kept)), source });

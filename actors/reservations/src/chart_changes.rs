@@ -7,9 +7,8 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{Block, Nights, Reservation, Room, StayStatus};
 use domain::{Date, HotelId};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::feed_state::FeedState;
 use crate::rooms::segments::{self, Row};
 use crate::state::{CHART_CHANGES, CHART_REVISIONS, ChartChange, ChartPart, ChartRevision, FEEDS, ROOMS};
@@ -24,16 +23,12 @@ pub(crate) const PARTS_MAX: usize = 100;
 const ALL_NIGHTS: Nights = Nights { from: Date(i32::MIN), to: Date(i32::MAX) };
 
 /// Whether the hotel has ever had a numbered room.
-pub(crate) fn has_rooms(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(crate) fn has_rooms(turn: &Turn<'_>, hotel: HotelId) -> bool {
     turn.get(&CHART_REVISIONS, &hotel).is_some_and(|revision| revision.has_rooms)
 }
 
 /// Records a change of a reservation. All its bars change, because each has its version.
-pub(crate) fn reservation_changed(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
+pub(crate) fn reservation_changed(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
     let old = before.map(bars).unwrap_or_default();
     let new = bars(after);
     let part = |row @ ((room_type, ..), segment): &Row| {
@@ -62,7 +57,7 @@ pub(crate) fn bars(reservation: &Reservation) -> Vec<Row> {
 }
 
 /// Writes a room.
-pub(crate) fn put_room(turn: &mut Turn<'_, Reservations>, room: &Room) {
+pub(crate) fn put_room(turn: &mut Turn<'_>, room: &Room) {
     let key = (room.hotel, room.id);
     let before = turn.get(&ROOMS, &key);
     turn.put(&ROOMS, &key, room);
@@ -82,7 +77,7 @@ pub(crate) fn put_room(turn: &mut Turn<'_, Reservations>, room: &Room) {
 }
 
 /// Writes a feed of a room. The bar of a closure depends on the periods around it, so a change counts for all nights.
-pub(crate) fn put_feed(turn: &mut Turn<'_, Reservations>, room: &Room, feed: &FeedState) {
+pub(crate) fn put_feed(turn: &mut Turn<'_>, room: &Room, feed: &FeedState) {
     let key = (room.hotel, feed.id);
     let shown =
         |one: &FeedState| (one.channel.clone(), one.nights.closed.clone(), one.nights.doubtful.clone());
@@ -93,7 +88,7 @@ pub(crate) fn put_feed(turn: &mut Turn<'_, Reservations>, room: &Room, feed: &Fe
 }
 
 /// Records a change of a block's details or of its pick-up.
-pub(crate) fn block_changed(turn: &mut Turn<'_, Reservations>, before: Option<&Block>, after: &Block) {
+pub(crate) fn block_changed(turn: &mut Turn<'_>, before: Option<&Block>, after: &Block) {
     let lines = before.into_iter().chain([after]).flat_map(|block| &block.details.rooms);
     let parts = lines.map(|line| {
         (ChartPart::Lanes(line.room_type), Nights { from: line.check_in, to: line.check_out.plus_days(-1) })
@@ -102,13 +97,13 @@ pub(crate) fn block_changed(turn: &mut Turn<'_, Reservations>, before: Option<&B
 }
 
 /// Records that a room was added, renamed or removed, or has another type. That changes the order of the rows.
-pub(crate) fn rooms_changed(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn rooms_changed(turn: &mut Turn<'_>, hotel: HotelId) {
     let revision = turn.get(&CHART_REVISIONS, &hotel).unwrap_or_default();
     turn.put(&CHART_REVISIONS, &hotel, &ChartRevision { has_rooms: true, ..revision });
     record(turn, hotel, vec![(ChartPart::All, ALL_NIGHTS)]);
 }
 
-fn record(turn: &mut Turn<'_, Reservations>, hotel: HotelId, parts: Vec<(ChartPart, Nights)>) {
+fn record(turn: &mut Turn<'_>, hotel: HotelId, parts: Vec<(ChartPart, Nights)>) {
     let Some(span) = parts.iter().map(|(_, nights)| *nights).reduce(Nights::span) else { return };
     let mut merged: BTreeMap<ChartPart, Nights> = BTreeMap::new();
     for (part, nights) in parts {

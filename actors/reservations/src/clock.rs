@@ -2,11 +2,12 @@
 //! deadlines, holds, timelines and events use it. Anything that spans hotels or services uses the server's
 //! time, `turn.now()`: reconciliation, search updates and the check on reducing inventory.
 
+use contracts::reservations::GetHotelTime;
 use domain::{HotelId, ReservationId};
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{HOTEL_TIMERS, TEST_CLOCKS, Timer};
 
 /// The time at a hotel in a turn.
@@ -19,19 +20,13 @@ pub(crate) struct HotelClock {
 }
 
 impl HotelClock {
-    pub fn of(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Self {
+    pub fn of(turn: &Turn<'_>, hotel: HotelId) -> Self {
         let ahead_millis = turn.get(&TEST_CLOCKS, &hotel).map(|row| row.ahead_millis);
         Self { hotel, ahead_millis, now: plus_millis(turn.now(), ahead_millis.unwrap_or(0)) }
     }
 
     /// Schedules a reservation's timer for the hotel time `at`.
-    pub fn schedule(
-        self,
-        turn: &mut Turn<'_, Reservations>,
-        at: Timestamp,
-        reservation: ReservationId,
-        timer: Timer,
-    ) {
+    pub fn schedule(self, turn: &mut Turn<'_>, at: Timestamp, reservation: ReservationId, timer: Timer) {
         match self.ahead_millis {
             None => turn.schedule(at, timer),
             Some(ahead_millis) => {
@@ -51,7 +46,7 @@ impl HotelClock {
 }
 
 /// The time at a hotel in a turn.
-pub(crate) fn now(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Timestamp {
+pub(crate) fn now(turn: &Turn<'_>, hotel: HotelId) -> Timestamp {
     HotelClock::of(turn, hotel).now
 }
 
@@ -62,4 +57,9 @@ pub(crate) fn now_in(view: &View<'_>, hotel: HotelId) -> Timestamp {
 
 pub(crate) const fn plus_millis(at: Timestamp, millis: i64) -> Timestamp {
     Timestamp(at.millis() + millis)
+}
+
+#[group::handler]
+fn get_hotel_time(view: &View<'_>, request: GetHotelTime) -> Timestamp {
+    now_in(view, request.hotel)
 }

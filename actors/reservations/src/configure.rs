@@ -1,13 +1,13 @@
 //! Replaces this shard's settings. They are replicated, so that all replicas make the same decisions.
 
 use contracts::reservations::Configure;
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::inventory::ari_watch;
 use crate::state::SETTINGS;
 
-pub(crate) fn configure(turn: &mut Turn<'_, Reservations>, request: &Configure) {
+#[group::handler]
+fn configure(turn: &mut Turn<'_>, request: &Configure) {
     if turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days != request.settings.horizon_days {
         ari_watch::horizon_changed(turn);
     }

@@ -3,10 +3,11 @@
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    CancelledBy, GuestRecord, Rehearsal, Reservation, SetBankMode, Status, TEST_BOOKINGS_SHOWN, TestBooking,
+    CancelledBy, GetRehearsal, GuestRecord, Rehearsal, Reservation, SetBankMode, Status, TEST_BOOKINGS_SHOWN,
+    TestBooking,
 };
 use domain::{HotelId, ReservationId};
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
 use crate::booking::{cancel, save};
@@ -14,12 +15,13 @@ use crate::companies::counts;
 use crate::hotel::put;
 use crate::indexes::GUEST_RESERVATIONS;
 use crate::state::{BANK, GUESTS, HOTELS, RESERVATIONS, Timer};
-use crate::{Reservations, clock, guests};
+use crate::{Turn, clock, guests};
 
 /// The number of rows read per turn.
 const BATCH: usize = 100;
 
-pub(crate) fn set_bank_mode(turn: &mut Turn<'_, Reservations>, SetBankMode { mode, .. }: SetBankMode) {
+#[group::handler]
+fn set_bank_mode(turn: &mut Turn<'_>, SetBankMode { mode, .. }: SetBankMode) {
     let before = turn.get(&BANK, &0);
     if before == Some(mode) || before == Some(BankMode::Live) {
         return;
@@ -40,7 +42,7 @@ fn holds_rooms(reservation: &Reservation) -> bool {
     matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn)
 }
 
-pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: ReservationId) {
+pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_>, after: ReservationId) {
     let bank = turn.get(&BANK, &0);
     let batch = turn.scan_after(&RESERVATIONS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {
@@ -67,12 +69,7 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
 /// Clears `is_edited` on guest records that were created by a test booking and have only test bookings, so
 /// that they are deleted with the last one. Records that existed before the booking, or were merged, are
 /// kept.
-fn release_guests(
-    turn: &mut Turn<'_, Reservations>,
-    test: &Reservation,
-    bank: Option<BankMode>,
-    now: Timestamp,
-) {
+fn release_guests(turn: &mut Turn<'_>, test: &Reservation, bank: Option<BankMode>, now: Timestamp) {
     let is_made = |record: &GuestRecord| record.created_at >= test.created_at() && record.merged.is_empty();
     for guest in guests::matching::linked_guests(test) {
         let record = turn.get(&GUESTS, &(test.hotel, guest));
@@ -85,7 +82,7 @@ fn release_guests(
     }
 }
 
-pub(crate) fn close_demo_hotels(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+pub(crate) fn close_demo_hotels(turn: &mut Turn<'_>, after: HotelId) {
     let batch = turn.scan_after(&HOTELS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {
         turn.schedule(turn.now(), Timer::CloseDemoHotels(*last));
@@ -95,7 +92,8 @@ pub(crate) fn close_demo_hotels(turn: &mut Turn<'_, Reservations>, after: HotelI
     }
 }
 
-pub(crate) fn rehearsal(view: &View<'_>) -> Rehearsal {
+#[group::handler]
+fn rehearsal(view: &View<'_>, _: GetRehearsal) -> Rehearsal {
     let demo_hotels = view.all(&HOTELS).filter(|(_, row)| row.hotel.demo && row.hotel.active).count() as u64;
     let mut found = Rehearsal { demo_hotels, ..Rehearsal::default() };
     for (id, test) in

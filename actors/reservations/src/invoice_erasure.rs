@@ -2,14 +2,13 @@
 
 use contracts::reservations::{InvoiceForm, IssuedInvoice};
 use domain::InvoiceId;
-use group::Turn;
 use protocol::Personal;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{INVOICES, ISSUED_INVOICES};
 
 /// Removes the personal data of a document. Its link stays, and so do the files of a simplified invoice without a personal text.
-pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
+pub(crate) fn anonymise(turn: &mut Turn<'_>, id: InvoiceId) {
     let Some(mut invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
         return;
     };

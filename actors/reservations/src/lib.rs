@@ -32,7 +32,6 @@
 //! search.
 
 mod access;
-mod apply;
 mod blocks;
 mod booking;
 mod books;
@@ -46,6 +45,7 @@ mod events;
 mod feed_state;
 mod feeds;
 mod folio;
+mod frame;
 mod going_live;
 mod guests;
 mod hashes;
@@ -60,7 +60,6 @@ mod mail_limits;
 mod mails;
 mod migrations;
 mod money_log;
-mod query;
 mod relaxed;
 mod reports;
 mod room_state;
@@ -84,10 +83,15 @@ pub use mails::{Mails, preview_mail};
 pub use state::Timer;
 
 use contracts::reservations::{Answer, Command, Query, Refusal, Reply};
-use group::{Cost, Distribution, IsFinal, RowKey, Service, Turn, View};
+use group::{Distribution, IsFinal, RowKey, Service, View};
+use protocol::Contract;
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::MacKey;
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Reservations;
+type Turn<'a> = group::Turn<'a, Reservations>;
 
 /// The state machine.
 #[derive(Debug, Clone)]
@@ -219,9 +223,11 @@ impl Service for Reservations {
         Some(shards::distribution())
     }
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
         lost_period::notice_gap(turn);
-        let mut reply = apply::dispatch(turn, command)?;
+        let access = Self::Contract::command_access(&command);
+        frame::admit(turn.caller(), Self::Contract::command_resource(&command), access)?;
+        let mut reply = command.dispatch(self, &mut *turn)?;
         booking::partner::limit_reply(turn.caller(), &mut reply);
         Ok(reply)
     }
@@ -238,7 +244,7 @@ impl Service for Reservations {
         )
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
         lost_period::notice_gap(turn);
         match timer {
             Timer::ExpireHold(id) | Timer::ExpireOption(id) => booking::expire::expire(turn, id),
@@ -273,12 +279,12 @@ impl Service for Reservations {
         }
     }
 
-    fn catch_up(&self, turn: &mut Turn<'_, Self>, lost: protocol::LostPeriod) {
+    fn catch_up(&self, turn: &mut Turn<'_>, lost: protocol::LostPeriod) {
         lost_period::notice_gap(turn);
         lost_period::catch_up(turn, lost);
     }
 
-    fn timer_secs_max(&self, turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
+    fn timer_secs_max(&self, turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         if matches!(timer, Timer::Midnight(_)) {
             return Some(inventory::ari_watch::TIMER_SECS_MAX);
         }
@@ -289,125 +295,15 @@ impl Service for Reservations {
         inventory::calendar::events_to_search(notes)
     }
 
-    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+    fn redact(&self, turn: &Turn<'_>, reply: &mut Reply) {
         booking::privacy::erase::redact(turn, reply);
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        let mut answer = query::dispatch(self, view, caller, query)?;
+        frame::admit(caller, Self::Contract::query_resource(&query), Self::Contract::query_access(&query))?;
+        let mut answer = query.dispatch(self, (view, caller))?;
         booking::partner::limit_answer(view, caller, &mut answer)?;
         Ok(answer)
-    }
-
-    /// Heavy queries may read many thousands of rows.
-    fn cost(query: &Query) -> Cost {
-        match query {
-            Query::GetDayList(_)
-            | Query::GetDay(_)
-            | Query::GetEmergencyList(_)
-            | Query::ListHeadCounts(_)
-            | Query::GetAri(_)
-            | Query::ListStays(_)
-            | Query::ListDoorAccess(_)
-            | Query::GetReservations(_)
-            | Query::ListPaymentRequests(_)
-            | Query::ListGuests(_)
-            | Query::ListChangedGuests(_)
-            | Query::FindRegistered(_)
-            | Query::ListHotelReservations(_)
-            | Query::GetTapeChart(_)
-            | Query::GetChartRows(_)
-            | Query::ListClosures(_)
-            | Query::ListCompanies(_)
-            | Query::GetAccount(_)
-            | Query::GetReceivables(_)
-            | Query::GetStatement(_)
-            | Query::GetCommission(_)
-            | Query::GetReport(_)
-            | Query::GetJournal(_)
-            | Query::GetCashDay(_)
-            | Query::ListClosedDays(_)
-            | Query::GetBalances(_)
-            | Query::GetRehearsal(_)
-            | Query::GetNightAudit(_)
-            | Query::ListRooms(_)
-            | Query::ListInvoices(_)
-            | Query::ListInvoiceOriginals(_)
-            | Query::GetDayChain(_)
-            | Query::PreviewTaxes(_)
-            | Query::GetTaxProgress(_)
-            | Query::ListAccountEntries(_)
-            | Query::ListAdjustments(_)
-            | Query::ListSales(_)
-            | Query::ListChangedSales(_)
-            | Query::ListEnquiries(_)
-            | Query::ListFolioLines(_)
-            | Query::ListRegister(_)
-            | Query::ListBusyPeriods(_)
-            | Query::PreviewRecording(_)
-            | Query::PreviewChannelBookings(_)
-            | Query::ListBlocks(_)
-            | Query::ListChangedBlocks(_)
-            | Query::ListBlockReservations(_)
-            | Query::PriceRoomingList(_)
-            | Query::ExportRecords(_)
-            | Query::FindGuestReservations(_)
-            | Query::ListPastRetention(_) => Cost::Heavy,
-            Query::GetHotel(_)
-            | Query::GetManagedHotel(_)
-            | Query::GetDeskHotel(_)
-            | Query::GetRooms(_)
-            | Query::GetMinibar(_)
-            | Query::GetFolioLine(_)
-            | Query::ListManagedHotels(_)
-            | Query::ListHotelSummaries(_)
-            | Query::GetOffers(_)
-            | Query::GetReservation(_)
-            | Query::GetReservationByLink(_)
-            | Query::ListReservations(_)
-            | Query::ListDeadlines(_)
-            | Query::ListMissingInvoices(_)
-            | Query::GetPayable(_)
-            | Query::GetRegistrations(_)
-            | Query::GetRegistrationForms(_)
-            | Query::GetCalendar(_)
-            | Query::GetGuestContact(_)
-            | Query::GetReconciledUntil(_)
-            | Query::CompareCaptured(_)
-            | Query::ListPaid(_)
-            | Query::GetBookingStates(_)
-            | Query::GetReceiptDetails(_)
-            | Query::GetTestClock(_)
-            | Query::ListTestClocks(_)
-            | Query::GetHotelTime(_)
-            | Query::PreviewChange(_)
-            | Query::PreviewPrice(_)
-            | Query::PreviewCancelRoom(_)
-            | Query::FindBooking(_)
-            | Query::ListNotes(_)
-            | Query::ListCalendarChanges(_)
-            | Query::GetCalendarVersion(_)
-            | Query::AwaitPaymentApplied(_)
-            | Query::GetChartChanges(_)
-            | Query::GetInvoice(_)
-            | Query::GetSale(_)
-            | Query::GetEnquiry(_)
-            | Query::FindEnquiries(_)
-            | Query::GetChannelReservation(_)
-            | Query::ListReservationInvoices(_)
-            | Query::GetGuest(_)
-            | Query::FindGuestRecords(_)
-            | Query::ListGuestReservations(_)
-            | Query::GetFeedZone(_)
-            | Query::GetFeedKey(_)
-            | Query::GetCompany(_)
-            | Query::GetAccountEntry(_)
-            | Query::GetBlock(_)
-            | Query::GetBlockExposure(_)
-            | Query::GetBlockedRooms(_)
-            | Query::GetBlockInvitation(_)
-            | Query::PreviewCheckOut(_) => Cost::Disk,
-        }
     }
 
     fn is_heavy(command: &Command) -> bool {

@@ -3,11 +3,12 @@
 use contracts::events::Publish;
 use contracts::payments::{BankMode, StartReconciliation};
 use contracts::reservations::{
-    AwaitNumbers, CloseLostPeriod, HeldCharge, HotelLoss, Pulse, Refusal, ReportMissingData, StayStatus,
+    AwaitNumbers, CloseLostPeriod, HeldCharge, HotelLoss, Pulse, Refusal, ReportLoss, ReportMissingData,
+    StayStatus,
 };
 use contracts::{gap, scope, staff_may};
 use domain::{Date, Hotel, HotelId, Money, ReservationId, StayDates};
-use group::{Turn, View};
+use group::View;
 use protocol::{LostPeriod, Timestamp};
 
 use crate::booking::{lost_booking, portal_pause};
@@ -18,7 +19,7 @@ use crate::indexes::STAYS;
 use crate::state::{
     BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, LAST_INVOICE, RECONCILED, RESERVATIONS, TEST_CLOCKS, Timer,
 };
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, access, clock, zone};
 
 /// The test clocks whose hotels get two days by their own time. The days of others close earlier.
 const TEST_CLOCKS_MAX: usize = 1_000;
@@ -28,7 +29,7 @@ const LATE_SECS: i64 = 300;
 const HOTELS_MAX: usize = 50;
 
 /// Runs first in every turn, so that no timer that fell due in a gap acts before the gap is known.
-pub(crate) fn notice_gap(turn: &mut Turn<'_, Reservations>) {
+pub(crate) fn notice_gap(turn: &mut Turn<'_>) {
     let now = turn.now();
     let Some(ran_at) = turn.get(&RAN_AT, &0).filter(|at| gap::is_stale(*at, now)) else { return };
     turn.put(&RAN_AT, &0, &now);
@@ -45,7 +46,8 @@ pub(crate) fn notice_gap(turn: &mut Turn<'_, Reservations>) {
     turn.emit(0, StartReconciliation);
 }
 
-pub(crate) fn pulse(turn: &mut Turn<'_, Reservations>, request: Pulse) {
+#[group::handler]
+fn pulse(turn: &mut Turn<'_>, request: Pulse) {
     turn.put(&RAN_AT, &0, &turn.now());
     let doubted = turn.get(&LOSSES, &0).filter(|losses| losses.doubted_until != Timestamp::default());
     if let Some(losses) = doubted.filter(|_| request.is_latest) {
@@ -55,7 +57,7 @@ pub(crate) fn pulse(turn: &mut Turn<'_, Reservations>, request: Pulse) {
 }
 
 /// The disk is the latest. Closes the gap of the next hotels after this id that have had no guests in it.
-pub(crate) fn close_quiet_gaps(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+pub(crate) fn close_quiet_gaps(turn: &mut Turn<'_>, after: HotelId) {
     let hotels = turn.scan_after(&HOTELS, &(), &after, HOTELS_MAX);
     if let Some((last, _)) = hotels.get(HOTELS_MAX - 1) {
         turn.schedule(turn.now(), Timer::CloseQuietGaps(*last));
@@ -70,7 +72,7 @@ pub(crate) fn close_quiet_gaps(turn: &mut Turn<'_, Reservations>, after: HotelId
 }
 
 /// Whether a stay was to begin, go on or end on one of the business days of the period.
-fn had_guests(turn: &Turn<'_, Reservations>, hotel: &Hotel, period: LostPeriod) -> bool {
+fn had_guests(turn: &Turn<'_>, hotel: &Hotel, period: LostPeriod) -> bool {
     let zone = zone::in_turn(turn, &hotel.time_zone);
     let ahead_millis = clock::now(turn, hotel.id).millis() - turn.now().millis();
     let day = |at| hotel.times.business_date(&zone, clock::plus_millis(at, ahead_millis));
@@ -85,13 +87,14 @@ fn had_guests(turn: &Turn<'_, Reservations>, hotel: &Hotel, period: LostPeriod) 
         || has_stay(StayStatus::Departed, first, Date(i32::MAX))
 }
 
-pub(crate) fn await_numbers(turn: &mut Turn<'_, Reservations>, request: AwaitNumbers) {
+#[group::handler]
+fn await_numbers(turn: &mut Turn<'_>, request: AwaitNumbers) {
     if !losses::numbers_wait(turn, request.hotel) {
         losses::resume_receipts(turn, request.hotel, request.until);
     }
 }
 
-pub(crate) fn catch_up(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
+pub(crate) fn catch_up(turn: &mut Turn<'_>, lost: LostPeriod) {
     let known = turn.get(&LOSSES, &0).unwrap_or_default();
     // The group has begun a series.
     open(turn, lost, Losses { restored_until: lost.until, doubted_until: Timestamp::default(), ..known });
@@ -101,7 +104,8 @@ pub(crate) fn catch_up(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
 }
 
 /// A loss of `payments`. Safe to repeat.
-pub(crate) fn report(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
+#[group::handler]
+fn report(turn: &mut Turn<'_>, ReportLoss { period: lost, .. }: ReportLoss) {
     let known = turn.get(&LOSSES, &0).unwrap_or_default();
     let is_of_same_restore =
         known.restored_until != Timestamp::default() && lost.until <= known.latest.until.plus_secs(LATE_SECS);
@@ -111,7 +115,7 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
     }
 }
 
-fn open(turn: &mut Turn<'_, Reservations>, lost: LostPeriod, known: Losses) {
+fn open(turn: &mut Turn<'_>, lost: LostPeriod, known: Losses) {
     let is_listed = lost.until < known.latest.until.plus_secs(LISTED_SECS);
     let earlier = known.open_for(HotelLosses::default()).filter(|_| is_listed);
     let mut parts =
@@ -126,7 +130,7 @@ fn open(turn: &mut Turn<'_, Reservations>, lost: LostPeriod, known: Losses) {
 }
 
 /// A timer, so the time is certain. If it was doubtful in the first turn, the hotels could not work until now.
-pub(crate) fn end(turn: &mut Turn<'_, Reservations>) {
+pub(crate) fn end(turn: &mut Turn<'_>) {
     let Some(mut losses) = turn.get(&LOSSES, &0).filter(|losses| losses.is_end_doubtful) else { return };
     if turn.now() > losses.latest.until.plus_secs(LATE_SECS) {
         losses.latest.until = turn.now();
@@ -138,7 +142,8 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>) {
     turn.put(&LOSSES, &0, &Losses { is_end_doubtful: false, ..losses });
 }
 
-pub(crate) fn close(turn: &mut Turn<'_, Reservations>, request: &CloseLostPeriod) -> Result<(), Refusal> {
+#[group::handler]
+fn close(turn: &mut Turn<'_>, request: &CloseLostPeriod) -> Result<(), Refusal> {
     let (losses, own) = losses::of_hotel(turn, request.hotel);
     require_staff(turn, request.hotel, losses.lacks_data(own))?;
     let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -148,10 +153,8 @@ pub(crate) fn close(turn: &mut Turn<'_, Reservations>, request: &CloseLostPeriod
     Ok(())
 }
 
-pub(crate) fn report_missing(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReportMissingData,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn report_missing(turn: &mut Turn<'_>, request: &ReportMissingData) -> Result<(), Refusal> {
     let hotel = request.hotel;
     require_staff(turn, hotel, false)?;
     turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
@@ -167,14 +170,14 @@ pub(crate) fn report_missing(
 }
 
 /// Whoever has kept the desk on paper answers for a gap. A known loss also concerns prices, access and erasures.
-fn require_staff(turn: &Turn<'_, Reservations>, hotel: HotelId, lacks_data: bool) -> Result<(), Refusal> {
+fn require_staff(turn: &Turn<'_>, hotel: HotelId, lacks_data: bool) -> Result<(), Refusal> {
     if !lacks_data && staff_may(turn.caller(), hotel, scope::BILLING_WRITE) {
         return Ok(());
     }
     access::require(turn.caller(), hotel, scope::HOTEL_WRITE)
 }
 
-fn close_for(turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
+fn close_for(turn: &mut Turn<'_>, hotel: &Hotel) {
     if losses::close(turn, hotel.id) && turn.has(&BOOKS, &hotel.id) {
         let mut books = Books::current(turn, hotel.id);
         books.follow_clock(turn, hotel);

@@ -12,12 +12,11 @@ use contracts::reservations::{Invoice, Refusal, Reservation, Source};
 use contracts::role_at;
 use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, HotelId};
-use group::Turn;
 use protocol::{Personal, Timestamp, codec};
 
 use crate::hotel::mailed_texts::can_direct;
 use crate::state::{HOTELS, MAILED, Mailed};
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// How long a recipient counts.
 const WINDOW_SECS: i64 = 24 * 3600;
@@ -85,12 +84,7 @@ impl Wording {
 }
 
 /// Counts the recipient of a mail that the caller causes. A refusal writes nothing.
-pub(crate) fn count(
-    turn: &mut Turn<'_, Reservations>,
-    id: HotelId,
-    wording: Wording,
-    email: &str,
-) -> Result<(), Refusal> {
+pub(crate) fn count(turn: &mut Turn<'_>, id: HotelId, wording: Wording, email: &str) -> Result<(), Refusal> {
     let subject = turn.caller().effective_subject();
     let is_person = subject.starts_with("usr_");
     // The confirmations of guests and of integrations are not staff's mail.
@@ -147,12 +141,7 @@ pub(crate) fn count(
 }
 
 /// Whether a mail from a template may go. The action that causes it succeeds either way.
-pub(crate) fn admits(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    wording: Wording,
-    email: Option<&str>,
-) -> bool {
+pub(crate) fn admits(turn: &mut Turn<'_>, hotel: HotelId, wording: Wording, email: Option<&str>) -> bool {
     email.is_none_or(|email| count(turn, hotel, wording, email).is_ok())
 }
 

@@ -3,13 +3,12 @@
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::Reservation;
 use domain::{HotelId, Money, ReservationId};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 
 /// Writes an entry with an amount. A person needs a recent sign-in for it.
 pub(crate) fn audit(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     kind: SecurityKind,
     hotel: HotelId,
     reservation: Option<ReservationId>,
@@ -26,7 +25,7 @@ pub(crate) const fn is_given_away(before: i64, after: i64) -> bool {
 
 /// Writes an entry if the amount is positive. A person needs a recent sign-in for it only with `is_sensitive`.
 pub(crate) fn note(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     kind: SecurityKind,
     hotel: HotelId,
     reservation: Option<ReservationId>,
@@ -46,11 +45,7 @@ pub(crate) fn note(
 
 /// Logs the amounts of a portal that staff has entered or raised. That needs a recent sign-in if the booking existed `before`, because its
 /// guest may just have paid in cash, or if the commission leaves less than half.
-pub(crate) fn portal_amounts(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
+pub(crate) fn portal_amounts(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
     let of = |one: &Reservation| (one.folio.collected(), one.portal_money().commission);
     let (old_collected, old_commission) = before.map_or((0, 0), of);
     let (collected, commission) = of(after);

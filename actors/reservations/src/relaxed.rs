@@ -2,12 +2,11 @@
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use domain::{Hotel, HotelId, Promotion, RoomType};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::money_log::is_given_away;
 
-pub(crate) fn audit_settings(turn: &mut Turn<'_, Reservations>, old: &Hotel, new: &Hotel) {
+pub(crate) fn audit_settings(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
     let (was, is) = (old.guest_register, new.guest_register);
     let destroys =
         is.retention_months < was.retention_months || (was.outlives_erasure && !is.outlives_erasure);
@@ -35,7 +34,7 @@ pub(crate) fn lowest_price(room_type: &RoomType) -> Option<i64> {
     room_type.rate_plans.iter().filter(|plan| plan.active && plan.amount > 0).map(|plan| plan.amount).min()
 }
 
-pub(crate) fn audit(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn audit(turn: &mut Turn<'_>, hotel: HotelId) {
     let entry = RecordSecurityEntry::new(SecurityKind::SettingsRelaxed, turn.caller(), turn.now());
     turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
 }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use contracts::reservations::{NUMBERED_ROOMS_MAX, NightSet, Room, StayStatus};
 use domain::text::lower_case;
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
-use group::{Counter, Index, Tree, Turn, View};
+use group::{Counter, Index, Tree, View};
 use serde::{Deserialize, Serialize};
 
-use crate::Reservations;
+use crate::Turn;
 use crate::rooms::{segments, vacancies};
 use crate::state::{RESERVATIONS, ROOMS, Segment};
 
@@ -93,7 +93,7 @@ pub(crate) struct TakenNights {
 }
 
 /// The rooms that have an outage or a closure on this night or a later one.
-pub(crate) fn closed_from(turn: &Turn<'_, Reservations>, hotel: HotelId, night: Date) -> Vec<Room> {
+pub(crate) fn closed_from(turn: &Turn<'_>, hotel: HotelId, night: Date) -> Vec<Room> {
     let rows = turn.scan_after(&CLOSED_ROOMS, &(hotel,), &(hotel, night, NO_ROOM), NUMBERED_ROOMS_MAX);
     rows.into_iter().filter_map(|((.., room), ())| turn.get(&ROOMS, &(hotel, room))).collect()
 }

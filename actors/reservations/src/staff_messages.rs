@@ -5,31 +5,28 @@ use contracts::reservations::{
     GuestMessage, InvoiceSubject, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal,
     MessageStatus, Payer, Refusal, Reservation, SUBJECT_CHARS_MAX, SendMessage,
 };
-use contracts::scope;
 use domain::InvoiceId;
 use domain::text::is_blank;
-use group::Turn;
 
-use crate::access::require_version;
-use crate::booking::{find, find_with_scope, require_guest};
+use crate::booking::{find, require_guest};
 use crate::mail_limits::{self, Wording};
 use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
-use crate::{Effect, Reservations, clock};
+use crate::{Effect, Turn, frame};
 
 /// SMTP's limit on the length of an address.
 const ADDRESS_CHARS_MAX: usize = 254;
 
-pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> Result<Reservation, Refusal> {
-    let SendMessage { reservation: id, to, subject, text, invoice, expect } = request;
-    let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
-    require_version(reservation.version, expect)?;
+#[group::handler]
+fn send(turn: &mut Turn<'_>, request: SendMessage) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
+    let SendMessage { reservation: id, to, subject, text, invoice, .. } = request;
     require_guest(&reservation)?;
     let attached = invoice.map(|id| document(turn, &reservation, id).ok_or(Refusal::NoSuchInvoice));
     let (number, payer) = attached.transpose()?.unzip();
     let payer = payer.unwrap_or_default();
     let to = to.or_else(|| address_of(turn, &reservation, payer)).filter(|to| !is_blank(to));
     let message = GuestMessage {
-        at: clock::now(turn, reservation.hotel),
+        at: now,
         by: turn.caller().effective_subject().to_owned(),
         to: Some(to.ok_or(Refusal::Message(MessageRefusal::NoAddress))?),
         subject,
@@ -61,7 +58,8 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendMessage) -> R
     Ok(reservation)
 }
 
-pub(crate) fn handled(turn: &mut Turn<'_, Reservations>, report: MessageHandled) {
+#[group::handler]
+fn handled(turn: &mut Turn<'_>, report: MessageHandled) {
     let Some(mut reservation) = find(turn, report.reservation) else { return };
     let Some(message) = reservation.correspondence.messages.get_mut(usize::from(report.index)) else {
         return;
@@ -79,11 +77,7 @@ pub(crate) fn fits(GuestMessage { to, subject, text, .. }: &GuestMessage) -> boo
 }
 
 /// The number and payer of an invoice or credit note with charges from this reservation.
-fn document(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    id: InvoiceId,
-) -> Option<(String, Payer)> {
+fn document(turn: &Turn<'_>, reservation: &Reservation, id: InvoiceId) -> Option<(String, Payer)> {
     let own = reservation.billing.invoices.iter().flat_map(|one| one.documents());
     let of_companies = reservation.billing.company_invoices.iter();
     let mut all = own.chain(of_companies.flat_map(|one| one.credit_note.iter().chain([&one.invoice])));
@@ -96,7 +90,7 @@ fn document(
     Some((number, payer))
 }
 
-fn address_of(turn: &Turn<'_, Reservations>, reservation: &Reservation, payer: Payer) -> Option<String> {
+fn address_of(turn: &Turn<'_>, reservation: &Reservation, payer: Payer) -> Option<String> {
     let hotel = reservation.hotel;
     match payer {
         Payer::Booker => reservation.booker.guest.email.clone(),

@@ -1,9 +1,7 @@
 //! The maximum delay of each timer. The kernel uses it to find timers that were set while its clock was
 //! ahead.
 
-use group::Turn;
-
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::sale::hold_limits::{forget_secs_max, hold_secs_max};
 use crate::state::{SETTINGS, Timer};
 
@@ -11,7 +9,7 @@ use crate::state::{SETTINGS, Timer};
 const DAY_SECS_MAX: i64 = 25 * 3600;
 
 /// The maximum delay of a timer, in seconds. `None` if it has no limit.
-pub(crate) fn secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Option<i64> {
+pub(crate) fn secs_max(turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
     Some(match timer {
         Timer::ExpireHold(_) => hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default()),
         Timer::ForgetHold(id, until) => forget_secs_max(turn, *id, *until),

@@ -3,11 +3,10 @@
 
 use contracts::reservations::{PaymentSchedule, Policy};
 use domain::{Cancellation, Date, PaymentTerms, TimeOfDay};
-use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::Reservations;
+use crate::Turn;
 
 /// Whether a time zone with this name exists. Hotels with an unknown time zone are refused.
 pub fn exists(name: &str) -> bool {
@@ -20,7 +19,7 @@ pub fn named(name: &str) -> TimeZone {
 }
 
 /// The time zone with this name, from the rules that all replicas share.
-pub(crate) fn in_turn(turn: &Turn<'_, Reservations>, name: &str) -> TimeZone {
+pub(crate) fn in_turn(turn: &Turn<'_>, name: &str) -> TimeZone {
     turn.time_zone(name).unwrap_or(TimeZone::UTC)
 }
 

@@ -3,7 +3,7 @@
 //! Nor does one avoid the fee of a discounted stay, or take rooms that the hotel has closed since the booking.
 
 use contracts::reservations::{
-    CalendarChange, DiscountSize, FolioItem, GetOffers, NewLine, Nights, PostLine, PreviewChange, Quote,
+    CalendarChange, ChangeStay, DiscountSize, FolioItem, GetOffers, NewLine, Nights, PostLine, Quote,
     Refusal, Reservation, RestrictionsChange, SetCalendar,
 };
 use domain::{Hotel, Percent, StayDates};
@@ -213,8 +213,8 @@ impl Desk {
     fn cost_in_one_step(&self, wish: Wish, booked: &Reservation) -> Option<i64> {
         let quote =
             self.offer(wish, Some(booked)).expect("a stay that can be booked is offered for a change");
-        let preview = PreviewChange { reservation: booked.id, quote, penalty: None, keep_price: false };
-        match self.bench.call(&self.guest, preview) {
+        match self.bench.preview(&self.guest, ChangeStay::new(booked.id, quote)).map(|changed| changed.change)
+        {
             Ok(change) => Some(change.quote.total + change.penalty),
             Err(Refusal::NothingChanges) => Some(booked.booked_total()),
             Err(Refusal::DatesAreFixed) => None,

@@ -5,8 +5,8 @@ use crate::discounted_fees::give_back;
 use contracts::payments::{self, BeginPayment, CancelPayment, Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetOffers, GetPayable,
-    PaymentFailed, PaymentSucceeded, PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
-    TimelineEvent, WithdrawChange,
+    PaymentFailed, PaymentSucceeded, Quote, Refusal, Reservation, Status, StayChange, TimelineEvent,
+    WithdrawChange,
 };
 use domain::{Money, PaymentId, ReservationId, RoomTypeId, StayDates, TimeOfDay};
 use protocol::Principal;
@@ -168,9 +168,7 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
     bench.effects();
     let quote = offer(&bench, &ann, &paid, nights("2027-01-10", 2), 1, 0).unwrap();
     let preview =
-        PreviewChange { reservation: paid.id, quote: quote.clone(), penalty: None, keep_price: false };
-    let preview = bench.call(&ann, preview).unwrap();
-    assert_eq!(preview.status, ChangeStatus::Preview);
+        bench.preview(&ann, contracts::reservations::ChangeStay::new(paid.id, quote.clone())).unwrap().change;
     assert_eq!((preview.total_before, preview.refund, preview.penalty), (31_500, 10_500, 0));
     assert_eq!(read(&bench, &ann, paid.id).unwrap(), paid, "a preview changes nothing");
     let made = change_to(&bench, &ann, &paid, quote.clone(), None).unwrap();

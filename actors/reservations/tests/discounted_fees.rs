@@ -2,8 +2,8 @@
 
 use contracts::payments::{Payments, RefundReason};
 use contracts::reservations::{
-    ChangeStay, CheckIn, CheckOut, FolioItem, GetOffers, InvalidField, NewLine, NoShow, PostLine,
-    PreviewChange, Refusal, Reservation,
+    ChangeStay, CheckIn, CheckOut, FolioItem, GetOffers, InvalidField, NewLine, NoShow, PostLine, Refusal,
+    Reservation,
 };
 use domain::{Hotel, Money, Percent, TaxKind, TaxRule};
 use serde_json::{Value, json};
@@ -128,8 +128,8 @@ fn a_change_that_keeps_the_price_keeps_the_discounted_price() {
         let (bench, paid) = booked(&json!({"fee_percent": 100}), 3, 1);
         give_back(&bench, &paid, 3_000);
         let (reservation, quote) = (paid.id, offer(&bench, &clerk(), &paid, stay, 1, 0).unwrap());
-        let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price: true };
-        assert_eq!(bench.call(&clerk(), preview).unwrap().difference(), 0);
+        let preview = ChangeStay { keep_price: true, ..ChangeStay::new(reservation, quote.clone()) };
+        assert_eq!(bench.preview(&clerk(), preview).unwrap().change.difference(), 0);
         let request =
             ChangeStay { reservation, expect: None, quote, penalty: None, address: None, keep_price: true };
         bench.call(&clerk(), request).unwrap();

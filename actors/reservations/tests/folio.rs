@@ -3,7 +3,7 @@
 use contracts::payments::{self, NotPayable, Payable, Payments, RefundReason, RefundSums};
 use contracts::reservations::{
     BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
-    GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
+    GetPayable, InvalidField, NoShow, Refusal, Reservation, Undo,
 };
 use domain::{Hotel, Money, Percent, TaxDue, TaxKind, TaxRule, TouristTax};
 use proptest::prelude::*;
@@ -419,7 +419,7 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
         let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 3)));
         bench.set_now(at("2026-12-25T09:00:00Z"));
         let check_out = CheckOut { reservation: stays.id, stay: None, penalty, keep_price, expect: None };
-        let preview = bench.call(&desk, PreviewCheckOut { check_out: check_out.clone() }).unwrap();
+        let preview = bench.preview(&desk, check_out.clone()).unwrap();
         assert_eq!(now(&bench, &stays), stays);
         let left = bench.call(&desk, check_out.clone()).unwrap();
         assert_eq!((&preview.folio, preview.refund()), (&left.folio, left.refund()));

@@ -2,8 +2,8 @@
 
 use contracts::payments::RefundReason;
 use contracts::reservations::{
-    CancelRoom, ChangedReservation, CheckIn, ExtraChoice, FolioItem, GetOffers, InvalidField,
-    PreviewCancelRoom, Quote, Refusal, Reservation, RoomChoice, Status, UpdateReservation,
+    CancelRoom, ChangedReservation, CheckIn, ExtraChoice, FolioItem, GetOffers, InvalidField, Quote, Refusal,
+    Reservation, RoomChoice, Status, UpdateReservation,
 };
 use domain::{Extra, ExtraId, ExtraUnit, Hotel, StayDates, TaxDue, TouristTax};
 use protocol::Principal;
@@ -54,11 +54,10 @@ pub fn cancel_room(
 ) -> Result<ChangedReservation, Refusal> {
     let cancel =
         CancelRoom { reservation: of.id, expect: None, stay, penalty: None, refunds_at_day_end: false };
-    let preview = bench.call(caller, PreviewCancelRoom { cancel: cancel.clone() });
-    let done = bench.call(caller, cancel)?;
-    if let Ok(preview) = preview {
-        assert_eq!((preview.penalty, preview.refund), (done.change.penalty, done.change.refund));
-    }
+    let preview = bench.preview(caller, cancel.clone());
+    let done = bench.call(caller, cancel);
+    assert_eq!(preview, done);
+    let done = done?;
     check(bench);
     Ok(done)
 }

@@ -27,12 +27,14 @@ use std::sync::{PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use contracts::search::{Answer, Command, Night, Query, Refusal, Reply};
 use domain::{Date, Hotel, HotelId, RoomTypeId};
-use group::{Cost, Service, Turn, View};
+use group::{Cost, Service, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::index::Index;
 use gazetteer::Cities;
+
+type Turn<'a> = group::Turn<'a, Search>;
 
 /// The service.
 #[derive(Debug, Default)]
@@ -92,15 +94,15 @@ impl Service for Search {
     const TREES: &[&[group::Declaration]] = &[state::TREES, reviews::TREES];
     const RULES: u32 = 2;
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)
     }
 
-    fn fire(&self, _turn: &mut Turn<'_, Self>, timer: Timer) {
+    fn fire(&self, _turn: &mut Turn<'_>, timer: Timer) {
         match timer {}
     }
 
-    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+    fn redact(&self, turn: &Turn<'_>, reply: &mut Reply) {
         if let Reply::Review(review) = reply
             && !turn.has(&reviews::REVIEWS, &review.id)
         {

@@ -42,6 +42,10 @@ use std::sync::Arc;
 use poem::Response;
 use poem::endpoint::BoxEndpoint;
 
+/// The service of each [`group::handler`] in this crate.
+type ThisService = service::Ui;
+type Turn<'a> = group::Turn<'a, service::Ui>;
+
 /// The path of the form with a hotel's photos, whose body may be larger than others, and its maximum size in bytes.
 pub const PHOTOS_FORM: (&str, usize) = ("/desk/:hotel/photos", 32 << 20);
 

@@ -7,7 +7,8 @@ use group::View;
 use crate::state::{OPENED, is_guest};
 
 /// The opened bookings, most recently opened first.
-pub(crate) fn list(view: &View<'_>, request: &ListOpenedBookings) -> Result<Vec<BookingLink>, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, request: &ListOpenedBookings) -> Result<Vec<BookingLink>, Refusal> {
     if !is_guest(&request.guest) {
         return Err(Refusal::NoGuest);
     }
@@ -19,7 +20,8 @@ pub(crate) fn list(view: &View<'_>, request: &ListOpenedBookings) -> Result<Vec<
     Ok(found.into_iter().map(|(_, link)| link).collect())
 }
 
-pub(crate) fn opened(view: &View<'_>, request: GetOpenedBooking) -> Option<BookingLink> {
+#[group::handler]
+fn opened(view: &View<'_>, request: GetOpenedBooking) -> Option<BookingLink> {
     let GetOpenedBooking { guest, reservation } = request;
     let opened = view.get(&OPENED, &(guest, reservation))?;
     Some(BookingLink { reservation, number: opened.link })

@@ -2,12 +2,12 @@
 
 use contracts::ui::{Answer, Command, Query, Refusal, Reply, slot_of};
 use domain::ReservationId;
-use group::{Distribution, Service, Turn, View};
+use group::{Distribution, Service, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 
 use crate::state::{OPENED, OPENED_MAX, Opened, REMEMBERED_SECS, is_guest};
-use crate::{apply, query, state};
+use crate::{Turn, state};
 
 /// The `ui` service.
 #[derive(Debug, Clone, Copy, Default)]
@@ -39,14 +39,11 @@ impl Service for Ui {
         Some(Distribution::new::<Self>(|timer| slot_of(&timer.guest), |effect: &Effect| match *effect {}))
     }
 
-    fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        match command {
-            Command::RememberBooking(request) => apply::remember(turn, request).map(Reply::from),
-            Command::ForgetBookings(request) => apply::forget(turn, &request).map(Reply::from),
-        }
+    fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
+        command.dispatch(self, turn)
     }
 
-    fn fire(&self, turn: &mut Turn<'_, Self>, timer: ForgetBooking) {
+    fn fire(&self, turn: &mut Turn<'_>, timer: ForgetBooking) {
         let key = (timer.guest, timer.reservation);
         let expired = |opened: Opened| opened.at.plus_secs(REMEMBERED_SECS) <= turn.now();
         if turn.get(&OPENED, &key).is_some_and(expired) {
@@ -54,11 +51,8 @@ impl Service for Ui {
         }
     }
 
-    fn query(&self, view: &View<'_>, _caller: &Principal, query: Query) -> Result<Answer, Refusal> {
-        match query {
-            Query::ListOpenedBookings(request) => query::list(view, &request).map(Answer::from),
-            Query::GetOpenedBooking(request) => Ok(query::opened(view, request).into()),
-        }
+    fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
+        query.dispatch(self, (view, caller))
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {

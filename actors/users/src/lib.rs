@@ -25,5 +25,9 @@ pub use effects::UserEffects;
 pub use rest::{Api, PROBLEMS};
 pub use service::{Effect, Notice, Timer, Users};
 
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Users;
+type Turn<'a> = group::Turn<'a, Users>;
+
 #[cfg(test)]
 mod tests;

@@ -1,23 +1,39 @@
 //! Reads for export, erasure and retention, and the removal of erased data from stored replies and effects.
 
 use contracts::privacy::{AddressHash, Scanned};
-use contracts::users::{DataSubject, FindDataSubject, ListUnverified, Person, Refusal, Reply, check_email};
+use contracts::users::{
+    DataSubject, Erasure, FindDataSubject, ListErasures, ListUnverified, Person, Refusal, Reply, check_email,
+};
 use contracts::{hotels_of, may_at_all_hotels, scope};
 use domain::UserId;
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
-use crate::query;
-use crate::service::{Effect, Users};
+use crate::service::Effect;
 use crate::state::{
     ACCOUNTS, ADDRESSES, ERASURES, INVITATIONS, PENDING_ADDRESSES, STAFF_NAMES, UNVERIFIED, address_key,
     user_of,
 };
+use crate::{Turn, query};
 
 /// An app gets a user's export only if it could read each part of it.
 const OWN_SCOPES: [&str; 3] = [scope::PROFILE, scope::RESERVATIONS_READ, scope::PAYMENTS_READ];
 
-pub(crate) fn find_subject(
+#[group::handler]
+fn list_erasures(view: &View<'_>, _: ListErasures) -> Vec<Erasure> {
+    view.all(&ERASURES).map(|(_, erasure)| erasure).collect()
+}
+
+#[group::handler]
+fn find_boxed_subject(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &FindDataSubject,
+) -> Result<Box<DataSubject>, Refusal> {
+    find_subject(view, caller, request).map(Box::new)
+}
+
+fn find_subject(
     view: &View<'_>,
     caller: &Principal,
     request: &FindDataSubject,
@@ -79,7 +95,8 @@ fn subject(view: &View<'_>, email: Option<&str>, user: Option<UserId>) -> DataSu
     }
 }
 
-pub(crate) fn list_unverified(view: &View<'_>, request: &ListUnverified) -> Scanned<UserId> {
+#[group::handler]
+fn list_unverified(view: &View<'_>, request: &ListUnverified) -> Scanned<UserId> {
     let after = UserId(request.after.unwrap_or_default());
     let rows = view.all_after(&UNVERIFIED, &after);
     Scanned::of(rows.map(|(user, ())| (user.0, user)), |user| {
@@ -88,7 +105,7 @@ pub(crate) fn list_unverified(view: &View<'_>, request: &ListUnverified) -> Scan
 }
 
 /// Replaces the account in a stored reply by the present one, if it is closed or the reply has an erased address.
-pub(crate) fn redact(turn: &Turn<'_, Users>, reply: &mut Reply) {
+pub(crate) fn redact(turn: &Turn<'_>, reply: &mut Reply) {
     let Reply::Account(stored) = reply else { return };
     let Some(present) = turn.get(&ACCOUNTS, &stored.id) else { return };
     let has_erased_address = || {
@@ -101,7 +118,7 @@ pub(crate) fn redact(turn: &Turn<'_, Users>, reply: &mut Reply) {
 }
 
 /// Whether a mail is of a closed account, or goes to an address that was erased and has not come back since.
-pub(crate) fn is_erased(turn: &Turn<'_, Users>, effect: &Effect) -> bool {
+pub(crate) fn is_erased(turn: &Turn<'_>, effect: &Effect) -> bool {
     if effect.user().and_then(|user| turn.get(&ACCOUNTS, &user)).is_some_and(|account| account.closed) {
         return true;
     }
@@ -113,7 +130,7 @@ pub(crate) fn is_erased(turn: &Turn<'_, Users>, effect: &Effect) -> bool {
         && was_erased(turn, email)
 }
 
-fn was_erased(turn: &Turn<'_, Users>, email: &str) -> bool {
+fn was_erased(turn: &Turn<'_>, email: &str) -> bool {
     let address = Some(AddressHash::of(email));
     turn.first(&ERASURES, usize::MAX).iter().any(|(_, erasure)| erasure.address == address)
 }

@@ -1,8 +1,10 @@
 //! Queries.
 
 use contracts::users::{
-    Account, GetPasskey, Grants, HashPassword, InvalidField, ListAccounts, PASSKEYS_MAX, PASSWORD_CHARS_MAX,
-    Passkey, Refusal, SecondFactor, UserInfo, VerifyPassword,
+    Account, FindUser, GetAccount, GetGrants, GetOwnAccount, GetPasskey, GetSecondFactor, GetUserInfo,
+    Grants, HasHadAdministrator, HasVerifiedAddress, HashPassword, InvalidField, ListAccounts,
+    ListAdministrators, ListPasskeys, PASSKEYS_MAX, PASSWORD_CHARS_MAX, Passkey, Refusal, SecondFactor,
+    UserInfo, VerifyPassword,
 };
 use contracts::{ALL_HOTELS, scope};
 use domain::UserId;
@@ -11,12 +13,13 @@ use protocol::Principal;
 
 use crate::password;
 use crate::state::{
-    ACCOUNTS, ADDRESSES, AccountRecord, BY_CHANGE, EVERY_HOTEL, NAMES_BY_HOTEL, PASSKEYS, USER_PASSKEYS,
-    address_key, passkey_key, user_of,
+    ACCOUNTS, ADDRESSES, AccountRecord, BY_CHANGE, EVERY_HOTEL, HAD_ADMINISTRATOR, NAMES_BY_HOTEL, PASSKEYS,
+    USER_PASSKEYS, address_key, passkey_key, user_of,
 };
 
 /// The grants of the account, if the password is correct. Takes the same time if there is no account.
-pub(crate) fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Option<Grants> {
+#[group::handler]
+fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Option<Grants> {
     let VerifyPassword { email, password } = request;
     // Limits the work that an attacker can cause.
     if password.chars().count() > PASSWORD_CHARS_MAX {
@@ -32,11 +35,13 @@ pub(crate) fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Opti
     password::matches(password, &account.password_hash).then(|| grants_of(user, &account))
 }
 
-pub(crate) fn grants(view: &View<'_>, user: UserId) -> Result<Grants, Refusal> {
+#[group::handler]
+fn grants(view: &View<'_>, GetGrants { user, .. }: GetGrants) -> Result<Grants, Refusal> {
     open_account(view, user).map(|account| grants_of(user, &account))
 }
 
-pub(crate) fn find_user(view: &View<'_>, email: &str) -> Option<UserId> {
+#[group::handler]
+fn find_user(view: &View<'_>, FindUser { email, .. }: &FindUser) -> Option<UserId> {
     view.get(&ADDRESSES, &address_key(email))
 }
 
@@ -50,14 +55,16 @@ pub(crate) fn own_account(view: &View<'_>, caller: &Principal) -> Result<Account
 }
 
 /// The second factor, if two-step verification is on.
-pub(crate) fn second_factor(view: &View<'_>, user: UserId) -> Option<SecondFactor> {
+#[group::handler]
+fn second_factor(view: &View<'_>, GetSecondFactor { user, .. }: GetSecondFactor) -> Option<SecondFactor> {
     let record = view.get(&ACCOUNTS, &user)?.second_factor?;
     let recovery_codes = u8::try_from(record.recovery.len()).unwrap_or(u8::MAX);
     Some(SecondFactor { secret: record.secret, enabled_at: record.enabled_at, recovery_codes })
 }
 
 /// The passkey with this id.
-pub(crate) fn passkey(view: &View<'_>, request: &GetPasskey) -> Option<Passkey> {
+#[group::handler]
+fn passkey(view: &View<'_>, request: &GetPasskey) -> Option<Passkey> {
     view.get(&PASSKEYS, &passkey_key(&request.credential)).map(|record| record.passkey)
 }
 
@@ -70,7 +77,8 @@ pub(crate) fn passkeys(view: &View<'_>, user: UserId) -> Vec<Passkey> {
 }
 
 /// The claims that the scopes of the access token permit (OpenID Connect Core §5.4).
-pub(crate) fn user_info(view: &View<'_>, caller: &Principal) -> Result<UserInfo, Refusal> {
+#[group::handler]
+fn user_info(view: &View<'_>, caller: &Principal, _: GetUserInfo) -> Result<UserInfo, Refusal> {
     let account = own_account(view, caller)?;
     let profile = caller.has_scope(scope::PROFILE);
     let email = caller.has_scope(scope::EMAIL);
@@ -81,7 +89,8 @@ pub(crate) fn user_info(view: &View<'_>, caller: &Principal) -> Result<UserInfo,
     })
 }
 
-pub(crate) fn hash_password(request: &HashPassword) -> Result<String, Refusal> {
+#[group::handler]
+fn hash_password(request: &HashPassword) -> Result<String, Refusal> {
     if request.password.chars().count() > PASSWORD_CHARS_MAX {
         let chars_max = PASSWORD_CHARS_MAX as u32;
         return Err(Refusal::Invalid(InvalidField::PasswordTooLong { chars_max }));
@@ -89,7 +98,8 @@ pub(crate) fn hash_password(request: &HashPassword) -> Result<String, Refusal> {
     Ok(password::hash(&request.password, request.salt))
 }
 
-pub(crate) fn list_accounts(view: &View<'_>, request: ListAccounts) -> Vec<Account> {
+#[group::handler]
+fn list_accounts(view: &View<'_>, request: ListAccounts) -> Vec<Account> {
     let ListAccounts { after, limit, changed_after } = request;
     let limit = usize::from(limit.min(101));
     let users: Vec<UserId> = match changed_after {
@@ -103,7 +113,8 @@ pub(crate) fn list_accounts(view: &View<'_>, request: ListAccounts) -> Vec<Accou
 }
 
 /// Every administrator has a name under [`EVERY_HOTEL`], so the guests' accounts are not read.
-pub(crate) fn administrators(view: &View<'_>) -> Vec<Account> {
+#[group::handler]
+fn administrators(view: &View<'_>, _: ListAdministrators) -> Vec<Account> {
     let named = view.scan(&NAMES_BY_HOTEL, &(EVERY_HOTEL,));
     let accounts = named.filter_map(|((_, user), _)| account(view, user).ok());
     accounts.filter(|account| account.roles.administrator).collect()
@@ -127,4 +138,33 @@ fn grants_of(user: UserId, account: &AccountRecord) -> Grants {
         false => account.roles.hotels.iter().map(|(hotel, role)| role.in_token(*hotel)).collect(),
     };
     Grants { user, scopes, hotels, epoch: account.epoch }
+}
+
+#[group::handler]
+fn get_own_account(view: &View<'_>, caller: &Principal, _: GetOwnAccount) -> Result<Account, Refusal> {
+    own_account(view, caller)
+}
+
+#[group::handler]
+fn get_account(view: &View<'_>, request: GetAccount) -> Result<Account, Refusal> {
+    account(view, request.user)
+}
+
+#[group::handler]
+fn has_verified_address(
+    view: &View<'_>,
+    caller: &Principal,
+    request: HasVerifiedAddress,
+) -> Result<bool, Refusal> {
+    own_account(view, caller).map(|account| account.verified && request.address.matches(&account.email))
+}
+
+#[group::handler]
+fn has_had_administrator(view: &View<'_>, _: HasHadAdministrator) -> bool {
+    view.has(&HAD_ADMINISTRATOR, &0)
+}
+
+#[group::handler]
+fn list_passkeys(view: &View<'_>, request: ListPasskeys) -> Vec<Passkey> {
+    passkeys(view, request.user)
 }

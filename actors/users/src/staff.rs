@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use contracts::users::{
-    GetStaffNames, Invitation, InvitationLink, ListStaff, NAMES_MAX, OpenInvitation, Refusal, Staff,
-    StaffMember,
+    GetInvitation, GetStaffNames, Invitation, InvitationLink, ListStaff, NAMES_MAX, OpenInvitation, Refusal,
+    Staff, StaffMember,
 };
 use contracts::{may_at_all_hotels, role_at, scope, staff_may};
 use domain::{HotelId, UserId};
@@ -15,7 +15,8 @@ use crate::state::{
     ACCOUNTS, ADDRESSES, EVERY_HOTEL, INVITATIONS, NAMES_BY_HOTEL, STAFF, STAFF_NAMES, address_key,
 };
 
-pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
     let hotel = request.hotel;
     require_manager(caller, hotel)?;
     let mut names = BTreeMap::new();
@@ -36,7 +37,8 @@ pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> 
     Ok(Staff { members, invitations, names: names.into_iter().collect() })
 }
 
-pub(crate) fn names(
+#[group::handler]
+fn names(
     view: &View<'_>,
     caller: &Principal,
     request: &GetStaffNames,
@@ -51,7 +53,8 @@ pub(crate) fn names(
     Ok(found.collect())
 }
 
-pub(crate) fn invitation(view: &View<'_>, link: InvitationLink) -> Result<OpenInvitation, Refusal> {
+#[group::handler]
+fn invitation(view: &View<'_>, GetInvitation { link, .. }: GetInvitation) -> Result<OpenInvitation, Refusal> {
     let Invitation { email, role, .. } = linked(view.all(&INVITATIONS), link, view.now())?;
     let account = view.get(&ADDRESSES, &address_key(&email)).and_then(|user| view.get(&ACCOUNTS, &user));
     Ok(OpenInvitation { email, role, has_account: account.is_some_and(|account| account.verified) })

@@ -222,6 +222,10 @@ impl Comparison<'_> {
             };
             added.remove(&now);
             let now = &new[now];
+            // No query is stored.
+            if now.of.to_string().contains("protocol::request::Removed") && is.name.ends_with("::Query") {
+                continue;
+            }
             self.types(&at(now), &member.of.given(&was.arguments), &now.of.given(&is.arguments));
             if encoding(member) != encoding(now) {
                 self.found.insert(format!("{} has other attributes for serde", at(now)));

@@ -138,6 +138,14 @@ impl<C: Contract> GroupHandle<C> for Handle<C> {
             self.group.query(&call, query).await
         })
     }
+
+    fn preview<'a>(
+        &'a self,
+        call: &'a Call,
+        command: C::Command,
+    ) -> BoxFuture<'a, Result<group::Preview<C::Reply>, Failure<C::Refusal>>> {
+        Box::pin(async move { self.group.preview(&self.shared.authenticate(call)?, command).await })
+    }
 }
 
 impl Shared {

@@ -3,27 +3,29 @@
 use contracts::auth::{
     AttemptCounted, AttemptRow, AttemptSucceeded, CountAttempt, Refusal, count_attempt, take_back_attempt,
 };
-use group::Turn;
 
+use crate::Turn;
 use crate::limits::ATTEMPT_ROWS_MAX;
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{ATTEMPT_ROWS, ATTEMPTS};
 
-pub(crate) fn count(turn: &mut Turn<'_, Auth>, request: &CountAttempt) -> Result<AttemptCounted, Refusal> {
+#[group::handler]
+fn count(turn: &mut Turn<'_>, request: &CountAttempt) -> Result<AttemptCounted, Refusal> {
     let counted = count_attempt(request, turn.now(), |key| turn.get(&ATTEMPTS, &key));
     let (counted, rows) = counted.map_err(Refusal::TooManyAttempts)?;
     store(turn, rows);
     Ok(counted)
 }
 
-pub(crate) fn succeeded(turn: &mut Turn<'_, Auth>, request: &AttemptSucceeded) -> Result<(), Refusal> {
+#[group::handler]
+fn succeeded(turn: &mut Turn<'_>, request: &AttemptSucceeded) -> Result<(), Refusal> {
     let rows = take_back_attempt(request, turn.now(), |key| turn.get(&ATTEMPTS, &key));
     store(turn, rows);
     Ok(())
 }
 
 /// The removal timer of a counter.
-pub(crate) fn forget(turn: &mut Turn<'_, Auth>, key: u128) {
+pub(crate) fn forget(turn: &mut Turn<'_>, key: u128) {
     let Some(row) = turn.get(&ATTEMPTS, &key) else { return };
     if row.expires_at <= turn.now() {
         turn.remove(&ATTEMPTS, &key);
@@ -32,7 +34,7 @@ pub(crate) fn forget(turn: &mut Turn<'_, Auth>, key: u128) {
     }
 }
 
-fn store(turn: &mut Turn<'_, Auth>, rows: Vec<(u128, AttemptRow)>) {
+fn store(turn: &mut Turn<'_>, rows: Vec<(u128, AttemptRow)>) {
     for (key, row) in rows {
         if !turn.has(&ATTEMPTS, &key) {
             let rows = turn.get(&ATTEMPT_ROWS, &0).unwrap_or_default();

@@ -2,15 +2,15 @@
 
 use contracts::auth::{GrantType, InvalidGrant, IssueAuthorizationCode, Refusal};
 use contracts::events::SecurityKind;
-use group::Turn;
 
 use super::{check_epoch, record_user};
 use crate::limits::{CODE_RETENTION_SECS, CODE_SECS};
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{AuthorizationCode, CLIENTS, CODES};
-use crate::{scopes, uri};
+use crate::{Turn, scopes, uri};
 
-pub(crate) fn issue_code(turn: &mut Turn<'_, Auth>, request: IssueAuthorizationCode) -> Result<(), Refusal> {
+#[group::handler]
+fn issue_code(turn: &mut Turn<'_>, request: IssueAuthorizationCode) -> Result<(), Refusal> {
     let IssueAuthorizationCode { code_hash, client_id, redirect_uri, challenge, scopes, grants } = request;
     let client = turn.get(&CLIENTS, &client_id).filter(|client| client.revoked_at.is_none());
     let client = client.ok_or(Refusal::InvalidClient)?;

@@ -5,17 +5,15 @@ use contracts::events::SecurityKind;
 use contracts::{ALL_HOTELS, scope};
 use domain::HotelId;
 use domain::text::is_blank;
-use group::Turn;
 
 use super::client_entry;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
-use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
-use crate::{scopes, uri};
+use crate::{Turn, scopes, uri};
 
 /// `hotel` is the one whose security log gets the entry, if its manager creates the client.
 pub(crate) fn create_client(
-    turn: &mut Turn<'_, Auth>,
+    turn: &mut Turn<'_>,
     new: CreateClient,
     hotel: Option<HotelId>,
 ) -> Result<ClientProfile, Refusal> {
@@ -123,4 +121,9 @@ fn check_hotels(hotels: &[String]) -> Result<(), InvalidField> {
 /// The index of the first text that is `wrong`.
 fn index(texts: &[String], wrong: impl Fn(&str) -> bool) -> Option<u32> {
     texts.iter().zip(0..).find(|(text, _)| wrong(text)).map(|(_, at)| at)
+}
+
+#[group::handler]
+fn create_as_operator(turn: &mut Turn<'_>, new: CreateClient) -> Result<ClientProfile, Refusal> {
+    create_client(turn, new, None)
 }

@@ -5,18 +5,18 @@ use contracts::auth::{
     PollDeviceAuthorization, Refusal, StartDeviceAuthorization, StartedDeviceAuthorization,
 };
 use contracts::events::SecurityKind;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::session::{self, NewSession};
 use super::{authenticated_client, check_epoch, record_user};
 use crate::limits::{DEVICE_INTERVAL_SECS, DEVICE_SECS, DEVICES_MAX};
-use crate::scopes;
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{CLIENT_DEVICES, DEVICES, Decision, DeviceAuthorization, USER_CODES};
+use crate::{Turn, scopes};
 
-pub(crate) fn start(
-    turn: &mut Turn<'_, Auth>,
+#[group::handler]
+fn start(
+    turn: &mut Turn<'_>,
     request: StartDeviceAuthorization,
 ) -> Result<StartedDeviceAuthorization, Refusal> {
     let StartDeviceAuthorization { client: authentication, scopes, device_hash, user_code_tag } = request;
@@ -49,7 +49,8 @@ pub(crate) fn start(
     Ok(StartedDeviceAuthorization { expires_at, interval_secs: DEVICE_INTERVAL_SECS })
 }
 
-pub(crate) fn decide(turn: &mut Turn<'_, Auth>, request: DecideDeviceAuthorization) -> Result<(), Refusal> {
+#[group::handler]
+fn decide(turn: &mut Turn<'_>, request: DecideDeviceAuthorization) -> Result<(), Refusal> {
     let DecideDeviceAuthorization { user_code_tag, approved } = request;
     let hash = turn.get(&USER_CODES, &user_code_tag).ok_or(Refusal::NoSuchDevice)?;
     let mut device = turn.get(&DEVICES, &hash).ok_or(Refusal::NoSuchDevice)?;
@@ -71,10 +72,8 @@ pub(crate) fn decide(turn: &mut Turn<'_, Auth>, request: DecideDeviceAuthorizati
     Ok(())
 }
 
-pub(crate) fn poll(
-    turn: &mut Turn<'_, Auth>,
-    request: PollDeviceAuthorization,
-) -> Result<DevicePollReply, Refusal> {
+#[group::handler]
+fn poll(turn: &mut Turn<'_>, request: PollDeviceAuthorization) -> Result<DevicePollReply, Refusal> {
     let PollDeviceAuthorization { client: authentication, device_hash, refresh_hash } = request;
     let client = authenticated_client(turn, &authentication)?;
     client.check_grant_type(GrantType::DeviceCode)?;

@@ -1,17 +1,14 @@
 //! Exchanges an authorization code for a session (RFC 6749 §4.1.3, RFC 7636 §4.6).
 
 use contracts::auth::{ExchangeCode, GrantType, InvalidGrant, Refusal, TokenExchangeReply};
-use group::Turn;
 
 use super::session::{self, NewSession};
 use super::{authenticated_client, check_epoch};
-use crate::service::Auth;
+use crate::Turn;
 use crate::state::CODES;
 
-pub(crate) fn exchange_code(
-    turn: &mut Turn<'_, Auth>,
-    request: ExchangeCode,
-) -> Result<TokenExchangeReply, Refusal> {
+#[group::handler]
+fn exchange_code(turn: &mut Turn<'_>, request: ExchangeCode) -> Result<TokenExchangeReply, Refusal> {
     let ExchangeCode { client: authentication, code_hash, redirect_uri, challenge, refresh_hash } = request;
     let client = authenticated_client(turn, &authentication)?;
     client.check_grant_type(GrantType::AuthorizationCode)?;

@@ -1,15 +1,15 @@
 //! The lifecycle of a signing key: announced, active, retired, removed. Access token keys and ID token keys share this
 //! lifecycle, and their ids distinguish them.
 
-use contracts::auth::{InstallKey, KeyGenerated, Refusal, SealedKey, WithdrawKey};
+use contracts::auth::{InstallKey, KeyGenerated, Refusal, RotateKeys, SealedKey, WithdrawKey};
 use contracts::events::SecurityKind;
-use group::{Tree, Turn};
+use group::Tree;
 
 use super::audit;
-use crate::Effect;
 use crate::limits::{KEY_NOTICE_SECS, KEY_SECS, REVOCATION_SECS};
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{ID_TOKEN_KEYS, KEYS, Key};
+use crate::{Effect, Turn};
 
 /// The most keys at a time. With more, rotation has no effect.
 const KEYS_MAX: usize = 16;
@@ -23,7 +23,8 @@ fn tree_of(id: &str) -> &'static Tree<String, Key> {
 }
 
 /// Adds the first key. Without effect if there is a key, for example one of another node.
-pub(crate) fn install(turn: &mut Turn<'_, Auth>, InstallKey(key): InstallKey) -> Result<(), Refusal> {
+#[group::handler]
+fn install(turn: &mut Turn<'_>, InstallKey(key): InstallKey) -> Result<(), Refusal> {
     if turn.first(tree_of(&key.id), 1).is_empty() {
         add(turn, key);
     }
@@ -31,7 +32,8 @@ pub(crate) fn install(turn: &mut Turn<'_, Auth>, InstallKey(key): InstallKey) ->
 }
 
 /// Adds a key that the leader generated.
-pub(crate) fn generated(turn: &mut Turn<'_, Auth>, KeyGenerated(key): KeyGenerated) -> Result<(), Refusal> {
+#[group::handler]
+fn generated(turn: &mut Turn<'_>, KeyGenerated(key): KeyGenerated) -> Result<(), Refusal> {
     if !turn.has(tree_of(&key.id), &key.id) {
         add(turn, key);
     }
@@ -40,7 +42,8 @@ pub(crate) fn generated(turn: &mut Turn<'_, Auth>, KeyGenerated(key): KeyGenerat
 
 /// Requests new keys, unless they are announced already. Clusters that were created before there were ID tokens get their first
 /// key of ID tokens so.
-pub(crate) fn rotate(turn: &mut Turn<'_, Auth>) -> Result<(), Refusal> {
+#[group::handler]
+fn rotate(turn: &mut Turn<'_>, _: RotateKeys) -> Result<(), Refusal> {
     for (tree, effect) in [(&KEYS, Effect::GenerateKey), (&ID_TOKEN_KEYS, Effect::GenerateIdTokenKey)] {
         let keys = turn.first(tree, KEYS_MAX);
         let announced = keys.iter().any(|(_, key)| key.active_from > turn.now());
@@ -53,7 +56,8 @@ pub(crate) fn rotate(turn: &mut Turn<'_, Auth>) -> Result<(), Refusal> {
 }
 
 /// Removes a key, so that all tokens that it signed become invalid.
-pub(crate) fn withdraw(turn: &mut Turn<'_, Auth>, WithdrawKey { id }: &WithdrawKey) -> Result<(), Refusal> {
+#[group::handler]
+fn withdraw(turn: &mut Turn<'_>, WithdrawKey { id }: &WithdrawKey) -> Result<(), Refusal> {
     let now = turn.now();
     let tree = tree_of(id);
     if !turn.has(tree, id) {
@@ -76,7 +80,7 @@ pub(crate) fn withdraw(turn: &mut Turn<'_, Auth>, WithdrawKey { id }: &WithdrawK
 }
 
 /// The rotation timer of a key. Requests a new key if this one is the newest.
-pub(crate) fn due(turn: &mut Turn<'_, Auth>, id: &String) {
+pub(crate) fn due(turn: &mut Turn<'_>, id: &String) {
     if turn.get(tree_of(id), id).is_some_and(|key| key.retired_at.is_none()) {
         let effect = if id.starts_with("k4.") { Effect::GenerateKey } else { Effect::GenerateIdTokenKey };
         turn.effect(EFFECT_KEY, &effect);
@@ -84,7 +88,7 @@ pub(crate) fn due(turn: &mut Turn<'_, Auth>, id: &String) {
 }
 
 /// The removal timer of a retired key, whose last token has expired.
-pub(crate) fn remove_retired(turn: &mut Turn<'_, Auth>, id: &String) {
+pub(crate) fn remove_retired(turn: &mut Turn<'_>, id: &String) {
     let now = turn.now();
     let expired = |key: Key| key.retired_at.is_some_and(|at| at.plus_secs(REVOCATION_SECS) <= now);
     if turn.get(tree_of(id), id).is_some_and(expired) {
@@ -92,7 +96,7 @@ pub(crate) fn remove_retired(turn: &mut Turn<'_, Auth>, id: &String) {
     }
 }
 
-fn add(turn: &mut Turn<'_, Auth>, new: SealedKey) {
+fn add(turn: &mut Turn<'_>, new: SealedKey) {
     let now = turn.now();
     let tree = tree_of(&new.id);
     let older = turn.first(tree, KEYS_MAX + 1);

@@ -18,23 +18,20 @@ use contracts::auth::{ClientAuthentication, InvalidGrant, Refusal, UI_CLIENT};
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::users::Grants;
 use domain::{HotelId, UserId};
-use group::Turn;
 use protocol::Timestamp;
 
+use crate::Turn;
 use crate::limits::CLIENTS_SCANNED_MAX;
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{CLIENTS, Client, EPOCHS, REVOKED, Revoked};
 
-fn authenticated_client(
-    turn: &Turn<'_, Auth>,
-    authentication: &ClientAuthentication,
-) -> Result<Client, Refusal> {
+fn authenticated_client(turn: &Turn<'_>, authentication: &ClientAuthentication) -> Result<Client, Refusal> {
     Client::authenticated(turn.get(&CLIENTS, &authentication.client_id), authentication, turn.now())
 }
 
 /// Whether the caller is the Booking UI. It is not registered as a client: it authenticates with its service token, and
 /// only it can use its sessions.
-fn is_ui(turn: &Turn<'_, Auth>, client_id: &str) -> Result<bool, Refusal> {
+fn is_ui(turn: &Turn<'_>, client_id: &str) -> Result<bool, Refusal> {
     match (turn.caller().as_service() == Some("ui"), client_id == UI_CLIENT) {
         (true, true) => Ok(true),
         (false, false) => Ok(false),
@@ -43,7 +40,7 @@ fn is_ui(turn: &Turn<'_, Auth>, client_id: &str) -> Result<bool, Refusal> {
 }
 
 /// Whether no client except this one can operate the cluster.
-fn is_last_operator(turn: &Turn<'_, Auth>, id: &str) -> bool {
+fn is_last_operator(turn: &Turn<'_>, id: &str) -> bool {
     let mut after = String::new();
     loop {
         let mut clients = turn.scan_after(&CLIENTS, &(), &after, CLIENTS_SCANNED_MAX);
@@ -56,7 +53,7 @@ fn is_last_operator(turn: &Turn<'_, Auth>, id: &str) -> bool {
 }
 
 /// Refuses grants of an earlier epoch of the user.
-fn check_epoch(turn: &Turn<'_, Auth>, grants: &Grants) -> Result<(), Refusal> {
+fn check_epoch(turn: &Turn<'_>, grants: &Grants) -> Result<(), Refusal> {
     match turn.get(&EPOCHS, &grants.user) {
         Some(epoch) if grants.epoch < epoch => Err(Refusal::InvalidGrant(InvalidGrant::AccountChanged)),
         _ => Ok(()),
@@ -64,13 +61,13 @@ fn check_epoch(turn: &Turn<'_, Auth>, grants: &Grants) -> Result<(), Refusal> {
 }
 
 /// Publishes a revocation until `until`.
-fn revoke(turn: &mut Turn<'_, Auth>, kind: u8, id: String, epoch: u32, until: Timestamp) {
+fn revoke(turn: &mut Turn<'_>, kind: u8, id: String, epoch: u32, until: Timestamp) {
     turn.put(&REVOKED, &(kind, id.clone()), &Revoked { until, epoch });
     turn.schedule(until, Timer::ForgetRevoked(kind, id));
 }
 
 /// Adds the caller's sensitive action to the security log.
-fn audit(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: Option<&str>) {
+fn audit(turn: &mut Turn<'_>, kind: SecurityKind, client_id: Option<&str>) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
     let entry = RecordSecurityEntry { client_id: client_id.map(str::to_owned), ..entry };
     turn.audit(entry.key(), entry);
@@ -78,7 +75,7 @@ fn audit(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: Option<&str>)
 
 /// The security log's entry about the caller's action on a client.
 pub(crate) fn client_entry(
-    turn: &Turn<'_, Auth>,
+    turn: &Turn<'_>,
     kind: SecurityKind,
     client_id: &str,
     hotel: Option<HotelId>,
@@ -88,7 +85,7 @@ pub(crate) fn client_entry(
 }
 
 /// Adds an action of a user at a client to the security log.
-fn record_user(turn: &mut Turn<'_, Auth>, kind: SecurityKind, user: UserId, client_id: &str) {
+fn record_user(turn: &mut Turn<'_>, kind: SecurityKind, user: UserId, client_id: &str) {
     let entry = RecordSecurityEntry::by_user(kind, user, turn.now());
     let entry = RecordSecurityEntry { client_id: Some(client_id.to_owned()), ..entry };
     turn.emit(entry.key(), entry);

@@ -3,14 +3,14 @@
 use contracts::auth::{EndOwnSessions, OwnSessions, Refusal};
 use contracts::events::SecurityKind;
 use domain::UserId;
-use group::Turn;
 
 use super::{record_user, session};
+use crate::Turn;
 use crate::limits::SESSIONS_PER_USER_MAX;
-use crate::service::Auth;
 use crate::state::{SESSIONS, USER_SESSIONS, session_id};
 
-pub(crate) fn end(turn: &mut Turn<'_, Auth>, request: &EndOwnSessions) -> Result<(), Refusal> {
+#[group::handler]
+fn end(turn: &mut Turn<'_>, request: &EndOwnSessions) -> Result<(), Refusal> {
     let user: UserId = turn.caller().effective_subject().parse().map_err(|_| Refusal::NotAUser)?;
     let all = turn.scan(&USER_SESSIONS, &user, SESSIONS_PER_USER_MAX).into_iter().map(|((_, id), ())| id);
     let ended: Vec<u128> = match &request.which {

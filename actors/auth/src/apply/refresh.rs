@@ -5,18 +5,14 @@
 //! period, only the first one that is used stays valid, so that a theft in the grace period is detected, too.
 
 use contracts::auth::{GrantType, InvalidGrant, RefreshSession, Refusal, TokenExchangeReply};
-use group::Turn;
 
 use super::{authenticated_client, is_ui, session};
 use crate::limits::{REFRESH_IDLE_SECS, REUSE_GRACE_SECS, SUCCESSORS_MAX, USED_TOKENS_MAX};
-use crate::scopes;
-use crate::service::Auth;
 use crate::state::{REFRESH_TOKENS, RefreshToken, SESSIONS, SESSIONS_REVOKED_UNTIL};
+use crate::{Turn, scopes};
 
-pub(crate) fn refresh(
-    turn: &mut Turn<'_, Auth>,
-    request: RefreshSession,
-) -> Result<TokenExchangeReply, Refusal> {
+#[group::handler]
+fn refresh(turn: &mut Turn<'_>, request: RefreshSession) -> Result<TokenExchangeReply, Refusal> {
     let RefreshSession { client: authentication, old_hash, new_hash, scopes: requested } = request;
     if !is_ui(turn, &authentication.client_id)? {
         authenticated_client(turn, &authentication)?.check_grant_type(GrantType::RefreshToken)?;

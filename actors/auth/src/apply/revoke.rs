@@ -1,30 +1,31 @@
 //! Revocation of sessions, access tokens, clients and users' earlier epochs.
 
 use contracts::auth::{
-    ClientProfile, EndSession, InvalidGrant, Refusal, RevokeAccessToken, RevokeClient, RevokeRefreshToken,
-    UI_CLIENT, UserChanged,
+    ClientProfile, EndAllSessions, EndSession, InvalidGrant, Refusal, RevokeAccessToken, RevokeClient,
+    RevokeRefreshToken, UI_CLIENT, UserChanged,
 };
 use contracts::events::{EndAccess, SecurityKind, Viewer};
 use contracts::users::WithdrawInvitations;
 use domain::HotelId;
-use group::Turn;
 use protocol::{Principal, codec};
 
 use super::{authenticated_client, client_entry, is_last_operator, revoke, session};
+use crate::Turn;
 use crate::limits::{REVOCATION_SECS, SESSIONS_PER_USER_MAX};
-use crate::service::Auth;
 use crate::state::{
     CLIENTS, Client, EPOCHS, REFRESH_TOKENS, SESSIONS, SESSIONS_REVOKED_UNTIL, USER_SESSIONS, revoked,
 };
 
 /// Ends a session of the Booking UI. The reply does not reveal whether there was one.
-pub(crate) fn ui_session(turn: &mut Turn<'_, Auth>, request: &EndSession) -> Result<(), Refusal> {
+#[group::handler]
+fn ui_session(turn: &mut Turn<'_>, request: &EndSession) -> Result<(), Refusal> {
     end_by_token(turn, UI_CLIENT, request.refresh_hash);
     Ok(())
 }
 
 /// Revokes a refresh token. An unknown token is not an error (RFC 7009 §2.2); a token of another client is (§2.1).
-pub(crate) fn refresh_token(turn: &mut Turn<'_, Auth>, request: &RevokeRefreshToken) -> Result<(), Refusal> {
+#[group::handler]
+fn refresh_token(turn: &mut Turn<'_>, request: &RevokeRefreshToken) -> Result<(), Refusal> {
     authenticated_client(turn, &request.client)?;
     match end_by_token(turn, &request.client.client_id, request.refresh_hash) {
         true => Ok(()),
@@ -33,7 +34,8 @@ pub(crate) fn refresh_token(turn: &mut Turn<'_, Auth>, request: &RevokeRefreshTo
 }
 
 /// Revokes an access token, which the API has verified.
-pub(crate) fn access_token(turn: &mut Turn<'_, Auth>, request: RevokeAccessToken) -> Result<(), Refusal> {
+#[group::handler]
+fn access_token(turn: &mut Turn<'_>, request: RevokeAccessToken) -> Result<(), Refusal> {
     let RevokeAccessToken { client, issued_to, token_id, expires_at } = request;
     authenticated_client(turn, &client)?;
     if issued_to != client.client_id {
@@ -49,7 +51,7 @@ pub(crate) fn access_token(turn: &mut Turn<'_, Auth>, request: RevokeAccessToken
 /// Revokes a client, but not the caller's own and not the last one that can operate the cluster. Its webhook endpoints are deleted. Its sessions cannot be refreshed, and they are removed when they expire.
 /// `hotel` is the one whose security log gets the entry, if its manager revokes the client.
 pub(crate) fn client(
-    turn: &mut Turn<'_, Auth>,
+    turn: &mut Turn<'_>,
     request: RevokeClient,
     hotel: Option<HotelId>,
 ) -> Result<ClientProfile, Refusal> {
@@ -78,7 +80,7 @@ pub(crate) fn client(
 }
 
 /// A client has lost scopes or hotels: revokes its access tokens, and has the services restrict what it has set up.
-pub(super) fn withdraw_rights(turn: &mut Turn<'_, Auth>, id: &str, client: &Client) {
+pub(super) fn withdraw_rights(turn: &mut Turn<'_>, id: &str, client: &Client) {
     let until = turn.now().plus_secs(REVOCATION_SECS);
     revoke(turn, revoked::USER, id.to_owned(), client.epoch, until);
     let scopes = client.scopes.clone();
@@ -91,7 +93,7 @@ pub(super) fn withdraw_rights(turn: &mut Turn<'_, Auth>, id: &str, client: &Clie
 }
 
 /// `left` are the rights that a client keeps; `None` if it is revoked.
-fn announce_rights(turn: &mut Turn<'_, Auth>, id: &str, left: Option<Principal>) {
+fn announce_rights(turn: &mut Turn<'_>, id: &str, left: Option<Principal>) {
     let key = codec::hash128(&[id.as_bytes()]);
     turn.emit(key, EndAccess { client_id: id.to_owned(), left: left.as_ref().map(Viewer::of) });
     turn.emit(
@@ -101,7 +103,8 @@ fn announce_rights(turn: &mut Turn<'_, Auth>, id: &str, left: Option<Principal>)
 }
 
 /// Ends a user's sessions of earlier epochs and revokes their access tokens. Repeated and late messages have no effect.
-pub(crate) fn user(turn: &mut Turn<'_, Auth>, request: &UserChanged) -> Result<(), Refusal> {
+#[group::handler]
+fn user(turn: &mut Turn<'_>, request: &UserChanged) -> Result<(), Refusal> {
     let UserChanged { user, epoch } = *request;
     if turn.get(&EPOCHS, &user).is_some_and(|known| known >= epoch) {
         return Ok(());
@@ -118,14 +121,15 @@ pub(crate) fn user(turn: &mut Turn<'_, Auth>, request: &UserChanged) -> Result<(
 }
 
 /// Invalidates all sessions that started until now. This writes one row; the row is checked when a session is refreshed.
-pub(crate) fn all_sessions(turn: &mut Turn<'_, Auth>) -> Result<(), Refusal> {
+#[group::handler]
+fn all_sessions(turn: &mut Turn<'_>, _: EndAllSessions) -> Result<(), Refusal> {
     let now = turn.now();
     turn.put(&SESSIONS_REVOKED_UNTIL, &0, &now);
     Ok(())
 }
 
 /// Ends the session of a refresh token. Returns `false` if the token was issued to another client.
-fn end_by_token(turn: &mut Turn<'_, Auth>, client_id: &str, refresh_hash: [u8; 32]) -> bool {
+fn end_by_token(turn: &mut Turn<'_>, client_id: &str, refresh_hash: [u8; 32]) -> bool {
     let token = turn.get(&REFRESH_TOKENS, &refresh_hash);
     let session = token.and_then(|token| Some((token.session, turn.get(&SESSIONS, &token.session)?)));
     match session {
@@ -140,4 +144,9 @@ fn end_by_token(turn: &mut Turn<'_, Auth>, client_id: &str, refresh_hash: [u8; 3
 
 fn other_client() -> Refusal {
     Refusal::InvalidGrant(InvalidGrant::TokenOfOther)
+}
+
+#[group::handler]
+fn client_as_operator(turn: &mut Turn<'_>, request: RevokeClient) -> Result<ClientProfile, Refusal> {
+    client(turn, request, None)
 }

@@ -3,17 +3,14 @@
 
 use contracts::auth::{ClientKind, ClientProfile, InvalidField, Refusal, RotateClientSecret};
 use contracts::events::SecurityKind;
-use group::Turn;
 
 use super::audit;
+use crate::Turn;
 use crate::limits::SECRET_OVERLAP_SECS_MAX;
-use crate::service::Auth;
 use crate::state::{CLIENTS, PreviousSecret};
 
-pub(crate) fn rotate_secret(
-    turn: &mut Turn<'_, Auth>,
-    request: RotateClientSecret,
-) -> Result<ClientProfile, Refusal> {
+#[group::handler]
+fn rotate_secret(turn: &mut Turn<'_>, request: RotateClientSecret) -> Result<ClientProfile, Refusal> {
     let RotateClientSecret { client_id: id, secret_hash, overlap_secs, expect } = request;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
     if expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {

@@ -5,18 +5,17 @@ use contracts::auth::{
 };
 use contracts::events::SecurityKind;
 use domain::UserId;
-use group::Turn;
 use protocol::Slot;
 
 use super::{check_epoch, record_user, revoke};
 use crate::limits::{
     REFRESH_IDLE_SECS, REVOCATION_SECS, SESSION_SECS_MAX, SESSIONS_PER_USER_MAX, STAFF_SESSION_SECS_MAX,
 };
-use crate::scopes;
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{
     BROWSERS, REFRESH_TOKENS, RefreshToken, SESSIONS, Session, USER_SESSIONS, revoked, session_name,
 };
+use crate::{Turn, scopes};
 
 /// The properties of a new session.
 pub(crate) struct NewSession {
@@ -28,18 +27,14 @@ pub(crate) struct NewSession {
 }
 
 /// Starts a session of the Booking UI.
-pub(crate) fn start_ui_session(
-    turn: &mut Turn<'_, Auth>,
-    request: StartSession,
-) -> Result<SessionGrant, Refusal> {
+#[group::handler]
+fn start_ui_session(turn: &mut Turn<'_>, request: StartSession) -> Result<SessionGrant, Refusal> {
     start_in_browser(turn, StartBrowserSession { session: request, browser: String::new() })
 }
 
 /// Starts a session of the Booking UI in a browser that is described. A description that is too long is dropped.
-pub(crate) fn start_in_browser(
-    turn: &mut Turn<'_, Auth>,
-    request: StartBrowserSession,
-) -> Result<SessionGrant, Refusal> {
+#[group::handler]
+fn start_in_browser(turn: &mut Turn<'_>, request: StartBrowserSession) -> Result<SessionGrant, Refusal> {
     let StartBrowserSession { session: request, browser } = request;
     let StartSession { grants, scopes, refresh_hash } = request;
     let scopes = scopes::granted(scopes.as_deref().unwrap_or_default(), &[&grants.scopes]);
@@ -63,7 +58,7 @@ pub(crate) fn start_in_browser(
 
 /// Starts a session with its first refresh token. Callers must not refuse afterwards.
 pub(crate) fn start(
-    turn: &mut Turn<'_, Auth>,
+    turn: &mut Turn<'_>,
     new: NewSession,
     refresh_hash: [u8; 32],
 ) -> Result<(u128, SessionGrant), Refusal> {
@@ -100,7 +95,7 @@ pub(crate) fn start(
 }
 
 /// Ends a session, if it has not ended: removes its refresh tokens and revokes its access tokens.
-pub(crate) fn end(turn: &mut Turn<'_, Auth>, id: u128) {
+pub(crate) fn end(turn: &mut Turn<'_>, id: u128) {
     let Some(session) = turn.get(&SESSIONS, &id) else { return };
     for hash in session.unused.iter().chain(&session.used) {
         turn.remove(&REFRESH_TOKENS, hash);

@@ -1,16 +1,15 @@
 //! Timers for expired entries.
 
-use group::Turn;
-
 use super::session;
+use crate::Turn;
 use crate::limits::{
     CODE_RETENTION_SECS, DEVICE_SECS, KEY_NOTICE_SECS, KEY_SECS, REFRESH_IDLE_SECS, REVOCATION_SECS,
 };
-use crate::service::{Auth, Timer};
+use crate::service::Timer;
 use crate::state::{ATTEMPTS, CODES, DEVICES, REVOKED, SESSIONS};
 
 /// The longest time for which a timer is set, in seconds.
-pub(crate) fn secs_max(turn: &Turn<'_, Auth>, timer: &Timer) -> Option<i64> {
+pub(crate) fn secs_max(turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
     Some(match timer {
         Timer::ForgetCode(_) => CODE_RETENTION_SECS,
         Timer::ExpireSession(_) => REFRESH_IDLE_SECS,
@@ -27,12 +26,12 @@ pub(crate) fn secs_max(turn: &Turn<'_, Auth>, timer: &Timer) -> Option<i64> {
 }
 
 /// Removes a code. It has expired, and so has the first access token issued for it.
-pub(crate) fn forget_code(turn: &mut Turn<'_, Auth>, hash: &[u8; 32]) {
+pub(crate) fn forget_code(turn: &mut Turn<'_>, hash: &[u8; 32]) {
     turn.remove(&CODES, hash);
 }
 
 /// Ends a session that has expired, unless it was refreshed since the timer was set.
-pub(crate) fn expire_session(turn: &mut Turn<'_, Auth>, id: u128) {
+pub(crate) fn expire_session(turn: &mut Turn<'_>, id: u128) {
     let Some(found) = turn.get(&SESSIONS, &id) else { return };
     if found.refresh_expires_at <= turn.now() {
         session::end(turn, id);
@@ -42,7 +41,7 @@ pub(crate) fn expire_session(turn: &mut Turn<'_, Auth>, id: u128) {
 }
 
 /// Removes a revocation, unless it was renewed since the timer was set. All affected tokens have expired.
-pub(crate) fn forget_revoked(turn: &mut Turn<'_, Auth>, kind: u8, id: String) {
+pub(crate) fn forget_revoked(turn: &mut Turn<'_>, kind: u8, id: String) {
     let key = (kind, id);
     if turn.get(&REVOKED, &key).is_some_and(|revoked| revoked.until <= turn.now()) {
         turn.remove(&REVOKED, &key);
@@ -50,7 +49,7 @@ pub(crate) fn forget_revoked(turn: &mut Turn<'_, Auth>, kind: u8, id: String) {
 }
 
 /// Removes an expired device authorization.
-pub(crate) fn forget_device(turn: &mut Turn<'_, Auth>, hash: &[u8; 32]) {
+pub(crate) fn forget_device(turn: &mut Turn<'_>, hash: &[u8; 32]) {
     if turn.get(&DEVICES, hash).is_some_and(|device| device.expires_at <= turn.now()) {
         turn.remove(&DEVICES, hash);
     }

@@ -2,19 +2,15 @@
 
 use contracts::auth::{ClientProfile, CreateClient, Refusal, UpdateClient};
 use contracts::events::SecurityKind;
-use group::Turn;
 
 use super::create_client::check;
 use super::revoke::withdraw_rights;
 use super::{audit, is_last_operator};
-use crate::scopes;
-use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
+use crate::{Turn, scopes};
 
-pub(crate) fn update_client(
-    turn: &mut Turn<'_, Auth>,
-    request: UpdateClient,
-) -> Result<ClientProfile, Refusal> {
+#[group::handler]
+fn update_client(turn: &mut Turn<'_>, request: UpdateClient) -> Result<ClientProfile, Refusal> {
     let UpdateClient { client_id: id, expected_version, .. } = request;
     let client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
     if client.revoked_at.is_some() {

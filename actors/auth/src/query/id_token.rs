@@ -27,7 +27,8 @@ struct Claims {
     sid: String,
 }
 
-pub(super) fn issue(auth: &Auth, view: &View<'_>, request: IssueIdToken) -> Result<IdToken, Refusal> {
+#[group::handler]
+fn issue(auth: &Auth, view: &View<'_>, request: IssueIdToken) -> Result<IdToken, Refusal> {
     let session = session_id(&request.session).and_then(|id| view.get(&SESSIONS, &id));
     let session = session.ok_or(Refusal::NoSuchSession)?;
     if !session.scopes.iter().any(|scope| scope == scope::OPENID) {

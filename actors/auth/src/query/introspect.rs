@@ -7,7 +7,8 @@ use token::{Claims, PublicKeys};
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client, KEYS, REFRESH_TOKENS, REVOKED, SESSIONS, revoked, session_id};
 
-pub(super) fn access_token(
+#[group::handler]
+fn access_token(
     auth: &Auth,
     view: &View<'_>,
     request: &IntrospectAccessToken,
@@ -28,7 +29,8 @@ pub(super) fn access_token(
     }))
 }
 
-pub(super) fn refresh_token(
+#[group::handler]
+fn refresh_token(
     view: &View<'_>,
     request: &IntrospectRefreshToken,
 ) -> Result<Option<Introspection>, Refusal> {

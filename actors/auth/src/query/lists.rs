@@ -1,11 +1,14 @@
 //! Lists of keys, revocations and clients.
 
-use contracts::auth::{ClientPage, GrantType, ListClients, OperatorClient, PublishedKey, RevocationList};
+use contracts::auth::{
+    ClientPage, ClientProfile, GetClient, GetRevocations, GrantType, ListClients, ListIdTokenKeys, ListKeys,
+    ListOperators, OperatorClient, PublishedKey, Refusal, RevocationList,
+};
 use contracts::scope;
 use group::{Keyspace, View};
 
 use crate::limits::PAGE_MAX;
-use crate::state::{CLIENTS, Client, Key, REVOKED, revoked};
+use crate::state::{CLIENTS, Client, ID_TOKEN_KEYS, KEYS, Key, REVOKED, revoked};
 
 /// All trusted keys, oldest first: announced, active and retired ones.
 pub(super) fn keys(view: &View<'_>, tree: &Keyspace<String, Key>) -> Vec<PublishedKey> {
@@ -19,7 +22,8 @@ pub(super) fn keys(view: &View<'_>, tree: &Keyspace<String, Key>) -> Vec<Publish
 }
 
 /// The revocations that affect unexpired tokens.
-pub(super) fn revocations(view: &View<'_>) -> RevocationList {
+#[group::handler]
+fn revocations(view: &View<'_>, _: GetRevocations) -> RevocationList {
     let mut list = RevocationList::default();
     for ((kind, id), row) in view.all(&REVOKED).filter(|(_, row)| row.until > view.now()) {
         match kind {
@@ -35,7 +39,8 @@ pub(super) fn revocations(view: &View<'_>) -> RevocationList {
 }
 
 /// The clients that may read or manage the cluster with their own secrets.
-pub(super) fn operators(view: &View<'_>) -> Vec<OperatorClient> {
+#[group::handler]
+fn operators(view: &View<'_>, _: ListOperators) -> Vec<OperatorClient> {
     let operates = |client: &Client| {
         let of_cluster =
             |name: &String| [scope::CLUSTER_READ, scope::CLUSTER_MANAGE].contains(&name.as_str());
@@ -56,11 +61,28 @@ pub(super) fn operators(view: &View<'_>) -> Vec<OperatorClient> {
     view.all(&CLIENTS).filter(|(_, client)| operates(client)).map(operator).collect()
 }
 
-pub(super) fn clients(view: &View<'_>, request: &ListClients) -> ClientPage {
+#[group::handler]
+fn clients(view: &View<'_>, request: &ListClients) -> ClientPage {
     let limit = request.limit.clamp(1, PAGE_MAX) as usize;
     let found = view.all_after(&CLIENTS, &request.after.clone().unwrap_or_default()).take(limit + 1);
     let mut clients: Vec<_> = found.map(|(id, client)| client.profile(&id, view.now())).collect();
     let more = clients.len() > limit;
     clients.truncate(limit);
     ClientPage { clients, more }
+}
+
+#[group::handler]
+fn list_keys(view: &View<'_>, _: ListKeys) -> Vec<PublishedKey> {
+    keys(view, &KEYS)
+}
+
+#[group::handler]
+fn list_id_token_keys(view: &View<'_>, _: ListIdTokenKeys) -> Vec<PublishedKey> {
+    keys(view, &ID_TOKEN_KEYS)
+}
+
+#[group::handler]
+fn get_client(view: &View<'_>, request: GetClient) -> Result<ClientProfile, Refusal> {
+    let client = view.get(&CLIENTS, &request.client_id).ok_or(Refusal::NoSuchClient)?;
+    Ok(client.profile(&request.client_id, view.now()))
 }

@@ -15,7 +15,8 @@ use crate::state::{
 };
 
 /// Active sessions, the latest first. Sessions that can no longer be refreshed are left out.
-pub(super) fn list(
+#[group::handler]
+fn list(
     auth: &Auth,
     view: &View<'_>,
     caller: &Principal,
@@ -36,7 +37,8 @@ pub(super) fn list(
 }
 
 /// Who is signed in with a session of the Booking UI.
-pub(super) fn of_browser(view: &View<'_>, request: &GetBrowserSession) -> Option<BrowserSession> {
+#[group::handler]
+fn of_browser(view: &View<'_>, request: &GetBrowserSession) -> Option<BrowserSession> {
     let session = view.get(&SESSIONS, &session_id(&request.session)?)?;
     let active = session.client_id == UI_CLIENT && is_active(view, &session);
     let Session { user, scopes, hotels, epoch, started_at, .. } = session;

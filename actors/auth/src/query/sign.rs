@@ -16,11 +16,8 @@ use crate::service::Auth;
 use crate::state::{CLIENTS, Client, KEYS, SESSIONS, session_id, session_name};
 
 /// A token of a service, for a node of the cluster.
-pub(super) fn service_token(
-    auth: &Auth,
-    view: &View<'_>,
-    request: IssueServiceToken,
-) -> Result<IssuedToken, Refusal> {
+#[group::handler]
+fn service_token(auth: &Auth, view: &View<'_>, request: IssueServiceToken) -> Result<IssuedToken, Refusal> {
     let IssueServiceToken { service, on_behalf_of, token_id } = request;
     let scopes = scopes::of_service(&service).ok_or(Refusal::NoSuchService)?;
     if on_behalf_of.as_deref().is_some_and(|actor| !protocol::is_actor(actor)) {
@@ -32,11 +29,8 @@ pub(super) fn service_token(
 }
 
 /// A token for the client credentials grant.
-pub(super) fn client_token(
-    auth: &Auth,
-    view: &View<'_>,
-    request: IssueClientToken,
-) -> Result<IssuedToken, Refusal> {
+#[group::handler]
+fn client_token(auth: &Auth, view: &View<'_>, request: IssueClientToken) -> Result<IssuedToken, Refusal> {
     let IssueClientToken { client: authentication, scopes, token_id } = request;
     let found = view.get(&CLIENTS, &authentication.client_id);
     let client = Client::authenticated(found, &authentication, view.now())?;
@@ -59,7 +53,8 @@ pub(super) fn client_token(
 }
 
 /// A token of a session, for the service that manages it.
-pub(super) fn session_token(
+#[group::handler]
+fn session_token(
     auth: &Auth,
     view: &View<'_>,
     caller: &Principal,

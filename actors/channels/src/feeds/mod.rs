@@ -13,13 +13,14 @@ use contracts::channels::{
 use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed};
 use contracts::scope;
 use domain::{FeedId, HotelId};
-use group::{Turn, View};
+use group::View;
 use protocol::{Principal, Timestamp};
 
 use crate::state::{FEEDS, REMOVED_FEEDS};
-use crate::{Channels, Effect, Timer, access};
+use crate::{Effect, Timer, Turn, access};
 
-pub(crate) fn add(turn: &mut Turn<'_, Channels>, request: AddFeed) -> Result<Feed, Refusal> {
+#[group::handler]
+pub(crate) fn add(turn: &mut Turn<'_>, request: AddFeed) -> Result<Feed, Refusal> {
     let AddFeed { hotel, room, channel, url } = request;
     access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     let feeds = turn.scan(&FEEDS, &(hotel,), FEEDS_MAX);
@@ -50,7 +51,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Channels>, request: AddFeed) -> Result<Fee
     Ok(feed)
 }
 
-pub(crate) fn fetched(turn: &mut Turn<'_, Channels>, request: FeedFetched) {
+pub(crate) fn fetched(turn: &mut Turn<'_>, request: FeedFetched) {
     let Some(mut feed) = turn.get(&FEEDS, &(request.hotel, request.feed)) else { return };
     feed.error = request.result.as_ref().err().copied();
     if let Ok(reading) = &request.result {
@@ -63,11 +64,7 @@ pub(crate) fn fetched(turn: &mut Turn<'_, Channels>, request: FeedFetched) {
 
 /// Fetches all feeds of a hotel, and returns them. Removals are reported again first, and so are the results from `lost_since` on,
 /// because a fetch can fail.
-pub(crate) fn read_again(
-    turn: &mut Turn<'_, Channels>,
-    hotel: HotelId,
-    lost_since: Option<Timestamp>,
-) -> Vec<FeedId> {
+pub(crate) fn read_again(turn: &mut Turn<'_>, hotel: HotelId, lost_since: Option<Timestamp>) -> Vec<FeedId> {
     for feed in turn.get(&REMOVED_FEEDS, &hotel).unwrap_or_default() {
         turn.emit(hotel.0, ForgetFeed { hotel, feed });
     }
@@ -82,12 +79,7 @@ pub(crate) fn read_again(
     feeds.into_iter().map(|(_, feed)| feed.id).collect()
 }
 
-fn save(
-    turn: &mut Turn<'_, Channels>,
-    feed: &Feed,
-    reading: Option<FeedReading>,
-    others: Option<Vec<FeedId>>,
-) {
+fn save(turn: &mut Turn<'_>, feed: &Feed, reading: Option<FeedReading>, others: Option<Vec<FeedId>>) {
     let Feed { id, hotel, room, .. } = feed;
     let channel = feed.channel.clone();
     turn.put(&FEEDS, &(*hotel, *id), feed);
@@ -105,7 +97,7 @@ fn save(
     );
 }
 
-pub(crate) fn remove(turn: &mut Turn<'_, Channels>, request: &RemoveFeed) -> Result<(), Refusal> {
+pub(crate) fn remove(turn: &mut Turn<'_>, request: &RemoveFeed) -> Result<(), Refusal> {
     let RemoveFeed { hotel, feed } = *request;
     access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
@@ -118,12 +110,13 @@ pub(crate) fn remove(turn: &mut Turn<'_, Channels>, request: &RemoveFeed) -> Res
     Ok(())
 }
 
-pub(crate) fn remove_of_room(turn: &mut Turn<'_, Channels>, request: &RemoveFeedsOfRoom) {
+pub(crate) fn remove_of_room(turn: &mut Turn<'_>, request: &RemoveFeedsOfRoom) {
     let feeds = turn.scan(&FEEDS, &(request.hotel,), FEEDS_MAX);
     feeds.iter().filter(|(_, feed)| feed.room == request.room).for_each(|(key, _)| turn.remove(&FEEDS, key));
 }
 
-pub(crate) fn refresh(turn: &mut Turn<'_, Channels>, request: &RefreshFeed) -> Result<(), Refusal> {
+#[group::handler]
+fn refresh(turn: &mut Turn<'_>, request: &RefreshFeed) -> Result<(), Refusal> {
     let RefreshFeed { hotel, feed } = *request;
     access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
@@ -132,13 +125,14 @@ pub(crate) fn refresh(turn: &mut Turn<'_, Channels>, request: &RefreshFeed) -> R
 }
 
 /// Fetches a feed, and sets the timer of the next fetch.
-pub(crate) fn wake(turn: &mut Turn<'_, Channels>, hotel: HotelId, feed: FeedId) {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId, feed: FeedId) {
     if turn.has(&FEEDS, &(hotel, feed)) {
         turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
         turn.schedule(turn.now().plus_secs(FEED_INTERVAL_SECS), Timer::FetchFeed(hotel, feed));
     }
 }
 
+#[group::handler]
 pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
     access::require(caller, request.hotel, scope::FEEDS_READ)?;
     Ok(view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect())

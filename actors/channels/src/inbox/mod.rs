@@ -13,11 +13,11 @@ use contracts::channels::{
 use contracts::reservations::{ApplyChannelBooking, DismissChannelBooking};
 use contracts::{scope, staff_may};
 use domain::{ChannelMessageId, HotelId};
-use group::{Turn, View};
+use group::View;
 use protocol::{Personal, Timestamp, codec};
 
 use crate::state::{CATCH_UPS, MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS, Resending, StoredMessage};
-use crate::{Channels, Timer, access};
+use crate::{Timer, Turn, access};
 
 /// For this long, a connection's repeats write nothing: its polls overlap.
 const REPEAT_SECS: i64 = 15 * 60;
@@ -30,7 +30,8 @@ const ORIGINAL_SECS: i64 = 7 * DAY_SECS;
 /// The messages that one turn considers sending again.
 const RESENT_MAX: usize = 100;
 
-pub(crate) fn deliver(turn: &mut Turn<'_, Channels>, request: DeliverBooking) -> Result<Delivery, Refusal> {
+#[group::handler]
+fn deliver(turn: &mut Turn<'_>, request: DeliverBooking) -> Result<Delivery, Refusal> {
     let DeliverBooking { hotel, booking, expect } = request;
     let caller = turn.caller();
     access::require(caller, hotel, scope::CHANNEL_WRITE)?;
@@ -51,7 +52,7 @@ pub(crate) fn deliver(turn: &mut Turn<'_, Channels>, request: DeliverBooking) ->
 
 /// Stores a [cleaned](ChannelBooking::cleaned) booking, and sends it to `reservations`. A repeat or an older revision is no new message.
 pub(crate) fn receive(
-    turn: &mut Turn<'_, Channels>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     origin: Origin,
     booking: ChannelBooking,
@@ -112,7 +113,7 @@ pub(crate) fn receive(
 
 /// Sends the next messages of a pass again, and returns the rest of it. `reservations` recognises the revisions that it has. A message
 /// that staff has dismissed waits again, because the booking that they entered instead may be lost too.
-pub(crate) fn resend(turn: &mut Turn<'_, Channels>, hotel: HotelId, pass: Resending) -> Option<Resending> {
+pub(crate) fn resend(turn: &mut Turn<'_>, hotel: HotelId, pass: Resending) -> Option<Resending> {
     let rows = turn.scan_after(&MESSAGES, &(hotel,), &(hotel, pass.after), RESENT_MAX);
     let rest = rows.get(RESENT_MAX - 1).map(|((_, after), _)| Resending { after: *after, ..pass });
     for (_, mut stored) in rows {
@@ -129,14 +130,14 @@ pub(crate) fn resend(turn: &mut Turn<'_, Channels>, hotel: HotelId, pass: Resend
     rest
 }
 
-fn send(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage, resolved_by: Option<String>) {
+fn send(turn: &mut Turn<'_>, mut stored: StoredMessage, resolved_by: Option<String>) {
     let ChannelMessage { id: message, hotel, origin, booking, decisions, .. } = stored.message.clone();
     turn.emit(hotel.0, ApplyChannelBooking { hotel, message, origin, booking, decisions, resolved_by });
     (stored.message.status, stored.sent_at) = (MessageStatus::Pending, turn.now());
     write(turn, stored);
 }
 
-pub(crate) fn applied(turn: &mut Turn<'_, Channels>, event: BookingApplied) {
+pub(crate) fn applied(turn: &mut Turn<'_>, event: BookingApplied) {
     // A later message may have replaced it.
     let Some(mut stored) = find(turn, event.hotel, event.message) else { return };
     stored.owner = event.outcome.owner.clone().unwrap_or(stored.owner);
@@ -158,7 +159,7 @@ pub(crate) fn applied(turn: &mut Turn<'_, Channels>, event: BookingApplied) {
 }
 
 /// Closes a message that waits, and releases the rooms that it holds.
-fn dismiss(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage) {
+fn dismiss(turn: &mut Turn<'_>, mut stored: StoredMessage) {
     let hotel = stored.message.hotel;
     let channel = stored.message.booking.channel.clone();
     let id = stored.message.booking.id.clone();
@@ -179,7 +180,7 @@ fn next_look(now: Timestamp, message: &ChannelMessage) -> Timestamp {
 }
 
 /// Removes a message that is no longer needed, or looks again later. A request whose dates have passed is dismissed.
-pub(crate) fn remove_if_over(turn: &mut Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) {
+pub(crate) fn remove_if_over(turn: &mut Turn<'_>, hotel: HotelId, id: ChannelMessageId) {
     let Some(mut stored) = find(turn, hotel, id) else { return };
     let message = stored.message.clone();
     if message.received_at.plus_secs(ORIGINAL_SECS) <= turn.now() && stored.original.take().is_some() {
@@ -202,7 +203,7 @@ pub(crate) fn is_settled(view: &View<'_>, hotel: HotelId) -> bool {
 }
 
 /// [`is_settled`], in a turn.
-pub(crate) fn is_settled_in(turn: &Turn<'_, Channels>, hotel: HotelId) -> bool {
+pub(crate) fn is_settled_in(turn: &Turn<'_>, hotel: HotelId) -> bool {
     turn.scan(&MESSAGES_BY_STATUS, &(hotel, MessageStatus::Pending as u8), 1).is_empty()
         && turn.get(&CATCH_UPS, &hotel).is_none_or(|row| !row.progress.is_paused)
 }
@@ -217,11 +218,11 @@ fn key(hotel: HotelId, booking: &ChannelBooking) -> (HotelId, u128) {
     (hotel, booking_key(&booking.channel, &booking.id))
 }
 
-fn find(turn: &Turn<'_, Channels>, hotel: HotelId, id: ChannelMessageId) -> Option<StoredMessage> {
+fn find(turn: &Turn<'_>, hotel: HotelId, id: ChannelMessageId) -> Option<StoredMessage> {
     turn.get(&MESSAGES, &(hotel, turn.get(&MESSAGE_KEYS, &(hotel, id))?))
 }
 
-fn write(turn: &mut Turn<'_, Channels>, mut stored: StoredMessage) {
+fn write(turn: &mut Turn<'_>, mut stored: StoredMessage) {
     let key = key(stored.message.hotel, &stored.message.booking);
     if !stored.message.status.is_open() {
         stored.message.erase();

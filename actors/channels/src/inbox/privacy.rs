@@ -3,13 +3,14 @@
 use contracts::channels::{ChannelMessage, EraseMessages, FindGuestMessages};
 use contracts::privacy::{Retention, Scanned};
 use domain::ChannelMessageId;
-use group::{Turn, View};
+use group::View;
 use protocol::Personal;
 
-use crate::Channels;
+use crate::Turn;
 use crate::state::{MESSAGES, OPEN_MESSAGES, StoredMessage};
 
-pub(crate) fn find(view: &View<'_>, request: &FindGuestMessages) -> Scanned<ChannelMessage> {
+#[group::handler]
+fn find(view: &View<'_>, request: &FindGuestMessages) -> Scanned<ChannelMessage> {
     let is_wanted = |message: &ChannelMessage| {
         request.address.is_some_and(|address| message.booking.guest.address() == Some(address))
             || message.outcome.reservation.is_some_and(|id| request.reservations.contains(&id))
@@ -27,7 +28,8 @@ pub(crate) fn find(view: &View<'_>, request: &FindGuestMessages) -> Scanned<Chan
     })
 }
 
-pub(crate) fn erase(turn: &mut Turn<'_, Channels>, request: EraseMessages) {
+#[group::handler]
+fn erase(turn: &mut Turn<'_>, request: EraseMessages) {
     for (hotel, id) in request.messages {
         if let Some(mut stored) = super::find(turn, hotel, id) {
             stored.message.erase();

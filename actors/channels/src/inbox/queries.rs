@@ -12,7 +12,8 @@ use protocol::Principal;
 use crate::access;
 use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS};
 
-pub(crate) fn of_booking(
+#[group::handler]
+fn of_booking(
     view: &View<'_>,
     caller: &Principal,
     request: &AwaitBooking,
@@ -38,11 +39,8 @@ pub(crate) fn is_final(answer: &Answer) -> bool {
     !matches!(answer, Answer::Message(message) if message.status == MessageStatus::Pending)
 }
 
-pub(crate) fn get(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetMessage,
-) -> Result<ChannelMessage, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetMessage) -> Result<ChannelMessage, Refusal> {
     let GetMessage { hotel, message, .. } = *request;
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let stored =
@@ -50,11 +48,8 @@ pub(crate) fn get(
     Ok(stored.ok_or(Refusal::NoSuchMessage)?.message)
 }
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListMessages,
-) -> Result<MessagePage, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListMessages) -> Result<MessagePage, Refusal> {
     let ListMessages { hotel, status, after, limit } = *request;
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let after = after.unwrap_or(ChannelMessageId(u128::MAX));

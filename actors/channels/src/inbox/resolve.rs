@@ -4,12 +4,12 @@ use contracts::channels::{
     CHANNEL_STAYS_MAX, ChannelAmounts, MessageStatus, Problem, Refusal, Resolution, ResolveMessage,
 };
 use contracts::scope;
-use group::Turn;
 
 use super::{dismiss, find, send};
-use crate::{Channels, access};
+use crate::{Turn, access};
 
-pub(crate) fn resolve(turn: &mut Turn<'_, Channels>, request: ResolveMessage) -> Result<(), Refusal> {
+#[group::handler]
+fn resolve(turn: &mut Turn<'_>, request: ResolveMessage) -> Result<(), Refusal> {
     let ResolveMessage { hotel, message, resolution } = request;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     if matches!(&resolution, Resolution::Accept(entered) if **entered != ChannelAmounts::default()) {

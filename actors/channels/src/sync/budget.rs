@@ -17,10 +17,9 @@
 
 use contracts::channels::{Credits, ExchangeReport};
 use domain::HotelId;
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::Channels;
+use crate::Turn;
 use crate::link::{Link, Member, Running};
 use crate::state::ACCOUNT_HOTELS;
 
@@ -76,7 +75,7 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    pub fn of(turn: &Turn<'_, Channels>, hotel: HotelId, link: &Link) -> Self {
+    pub fn of(turn: &Turn<'_>, hotel: HotelId, link: &Link) -> Self {
         let account = link.share.account.clone().map(|account| (link.provider as u8, account));
         let members = account.map_or_else(Vec::new, |key| turn.scan(&ACCOUNT_HOTELS, &key, usize::MAX));
         let others = members.into_iter().map(|((_, _, id), member)| (id, member));

@@ -3,23 +3,21 @@
 use std::collections::BTreeSet;
 
 use contracts::channels::{
-    CloseConnection, Connect, Connection, Difference, Disconnect, MAPPED_ROOMS_MAX, Mapping, MissCause,
-    Refusal, ReplaceWebhookKey, UpdateConnection,
+    CloseConnection, CompareConnection, Connect, Connection, Difference, Disconnect, MAPPED_ROOMS_MAX,
+    Mapping, MissCause, Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::WatchAri;
 use contracts::scope::CONNECTIONS_WRITE;
 use domain::HotelId;
-use group::Turn;
 
 use super::{misses, schedule, status};
 use crate::link::Link;
 use crate::state::{DIFFERENCES, LINKS, PROPERTIES, PROPERTY_HOTELS, SEEN, SENT};
-use crate::{Channels, Effect, access};
+use crate::{Effect, Turn, access};
 
-type T<'a> = Turn<'a, Channels>;
-
-pub(crate) fn connect(turn: &mut T<'_>, request: Connect) -> Result<Box<Connection>, Refusal> {
+#[group::handler]
+fn connect(turn: &mut Turn<'_>, request: Connect) -> Result<Box<Connection>, Refusal> {
     let Connect { hotel, provider, sealed_code } = request;
     access::require(turn.caller(), hotel, CONNECTIONS_WRITE)?;
     let mut link = turn.get(&LINKS, &hotel).unwrap_or_default();
@@ -36,7 +34,7 @@ pub(crate) fn connect(turn: &mut T<'_>, request: Connect) -> Result<Box<Connecti
     Ok(restart(turn, hotel, link))
 }
 
-pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<Connection>, Refusal> {
+pub(crate) fn update(turn: &mut Turn<'_>, request: UpdateConnection) -> Result<Box<Connection>, Refusal> {
     let UpdateConnection { hotel, mapping, is_on, expect } = request;
     let mut link = find(turn, hotel, expect)?;
     if let Some(mapping) = &mapping {
@@ -69,7 +67,8 @@ pub(crate) fn update(turn: &mut T<'_>, request: UpdateConnection) -> Result<Box<
     Ok(reply(turn, hotel, link))
 }
 
-pub(crate) fn close(turn: &mut T<'_>, request: CloseConnection) -> Result<Box<Connection>, Refusal> {
+#[group::handler]
+fn close(turn: &mut Turn<'_>, request: CloseConnection) -> Result<Box<Connection>, Refusal> {
     let CloseConnection { hotel, expect } = request;
     update(turn, UpdateConnection { hotel, mapping: None, is_on: Some(true), expect })?;
     let mut link = find(turn, hotel, None)?;
@@ -79,7 +78,7 @@ pub(crate) fn close(turn: &mut T<'_>, request: CloseConnection) -> Result<Box<Co
 }
 
 /// Switches off once all nights were read back as closed, and no earlier write can arrive late.
-pub(super) fn end_closing(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, differences: &[Difference]) {
+pub(super) fn end_closing(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link, differences: &[Difference]) {
     let is_compared =
         link.comparison.next_at > turn.now() && !link.is_comparing() && link.health.failures == 0;
     let is_sent = link.sending.backlog.is_empty()
@@ -94,8 +93,9 @@ pub(super) fn end_closing(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, dif
     }
 }
 
-pub(crate) fn replace_webhook_key(
-    turn: &mut T<'_>,
+#[group::handler]
+fn replace_webhook_key(
+    turn: &mut Turn<'_>,
     ReplaceWebhookKey { hotel, expect }: ReplaceWebhookKey,
 ) -> Result<Box<Connection>, Refusal> {
     let mut link = find(turn, hotel, expect)?;
@@ -106,12 +106,19 @@ pub(crate) fn replace_webhook_key(
     Ok(reply(turn, hotel, link))
 }
 
-pub(crate) fn compare(turn: &mut T<'_>, hotel: HotelId) -> Result<Box<Connection>, Refusal> {
+#[group::handler]
+fn compare(
+    turn: &mut Turn<'_>,
+    CompareConnection { hotel, .. }: CompareConnection,
+) -> Result<Box<Connection>, Refusal> {
     let link = find(turn, hotel, None)?;
     Ok(restart(turn, hotel, link))
 }
 
-pub(crate) fn disconnect(turn: &mut T<'_>, Disconnect { hotel, expect }: Disconnect) -> Result<(), Refusal> {
+pub(crate) fn disconnect(
+    turn: &mut Turn<'_>,
+    Disconnect { hotel, expect }: Disconnect,
+) -> Result<(), Refusal> {
     let mut link = find(turn, hotel, expect)?;
     forget_property(turn, hotel, &mut link);
     turn.remove(&LINKS, &hotel);
@@ -126,13 +133,13 @@ pub(crate) fn disconnect(turn: &mut T<'_>, Disconnect { hotel, expect }: Disconn
     Ok(())
 }
 
-fn find(turn: &T<'_>, hotel: HotelId, expect: Option<u32>) -> Result<Link, Refusal> {
+fn find(turn: &Turn<'_>, hotel: HotelId, expect: Option<u32>) -> Result<Link, Refusal> {
     access::require(turn.caller(), hotel, CONNECTIONS_WRITE)?;
     let link = turn.get(&LINKS, &hotel).ok_or(Refusal::NoConnection)?;
     if expect.is_some_and(|version| version != link.version) { Err(Refusal::Changed) } else { Ok(link) }
 }
 
-fn check(turn: &T<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result<(), Refusal> {
+fn check(turn: &Turn<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result<(), Refusal> {
     let properties = turn.get(&PROPERTIES, &hotel).unwrap_or_default();
     let property =
         properties.iter().find(|one| one.id == mapping.property).ok_or(Refusal::UnknownAtProvider)?;
@@ -164,7 +171,7 @@ fn check(turn: &T<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Result
     Ok(())
 }
 
-fn remap(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, mapping: Mapping) {
+fn remap(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link, mapping: Mapping) {
     if link.mapping.as_ref().is_some_and(|old| old.property != mapping.property) {
         forget_property(turn, hotel, link);
     }
@@ -176,7 +183,7 @@ fn remap(turn: &mut T<'_>, hotel: HotelId, link: &mut Link, mapping: Mapping) {
     link.mapping = Some(mapping);
 }
 
-fn forget_property(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
+fn forget_property(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link) {
     link.rooms().into_iter().for_each(|room| turn.remove(&SENT, &(hotel, room)));
     for (key, _) in turn.scan(&SEEN, &hotel, usize::MAX) {
         turn.remove(&SEEN, &key);
@@ -189,7 +196,7 @@ fn forget_property(turn: &mut T<'_>, hotel: HotelId, link: &mut Link) {
 }
 
 /// Makes the running exchange obsolete, unless it redeems an invite code, which works only once.
-fn interrupt(turn: &T<'_>, link: &mut Link) {
+fn interrupt(turn: &Turn<'_>, link: &mut Link) {
     if link.access.code.is_none() {
         schedule::end(link, 0, turn.now());
     }
@@ -197,18 +204,18 @@ fn interrupt(turn: &T<'_>, link: &mut Link) {
     link.health.has_persistent_difference = false;
 }
 
-fn restart(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
+fn restart(turn: &mut Turn<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
     interrupt(turn, &mut link);
     link.comparison.next_at = turn.now();
     reply(turn, hotel, link)
 }
 
-fn reply(turn: &mut T<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
+fn reply(turn: &mut Turn<'_>, hotel: HotelId, mut link: Link) -> Box<Connection> {
     schedule::advance(turn, hotel, &mut link);
     status::describe(hotel, link, turn.get(&PROPERTIES, &hotel), turn.get(&DIFFERENCES, &hotel), turn.now())
 }
 
-fn audit(turn: &mut T<'_>, hotel: HotelId) {
+fn audit(turn: &mut Turn<'_>, hotel: HotelId) {
     let entry = RecordSecurityEntry::new(SecurityKind::ConnectionChanged, turn.caller(), turn.now());
     turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
 }

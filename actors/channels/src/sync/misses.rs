@@ -9,10 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use contracts::channels::{Difference, DifferenceKind, Miss, MissCause};
 use contracts::reservations::Nights;
 use domain::HotelId;
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::Channels;
+use crate::Turn;
 use crate::link::Link;
 use crate::state::SENT;
 
@@ -51,7 +50,7 @@ pub(super) const fn open_cause(difference: &Difference) -> Option<MissCause> {
 /// Keeps one difference for each room and cause, and has the nights read again whose pause is over. The stored nights of `rooms` have
 /// changed.
 pub(super) fn review(
-    turn: &Turn<'_, Channels>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     link: &mut Link,
     differences: &mut Vec<Difference>,

@@ -19,8 +19,8 @@ mod schedule;
 mod status;
 pub(crate) mod vault;
 
-pub(crate) use configure::{close, compare, connect, disconnect, replace_webhook_key, update};
+pub(crate) use configure::{disconnect, update};
 pub(crate) use exchange::{perform, revoke};
-pub(crate) use record::{announce, exchanged};
-pub(crate) use schedule::{COMPARE_SECS, ari_changed, fire, poke, read_again, resume};
-pub(crate) use status::{attention, get, is_final, violations, webhook_serial};
+pub(crate) use record::exchanged;
+pub(crate) use schedule::{COMPARE_SECS, fire, read_again, resume};
+pub(crate) use status::{attention, is_final, violations};

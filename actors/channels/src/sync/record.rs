@@ -9,7 +9,6 @@ use contracts::channels::{
 };
 use contracts::reservations::Nights;
 use domain::{Date, HotelId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::bookings::ROUTINE_OVERLAP_SECS;
@@ -18,7 +17,7 @@ use super::schedule::{self, RETRY_SECS_MAX};
 use super::{configure, misses};
 use crate::link::{Link, Spans, within_horizon};
 use crate::state::{DIFFERENCES, LINKS, PROPERTIES, SEEN, SENT};
-use crate::{Channels, Effect, inbox};
+use crate::{Effect, Turn, inbox};
 
 /// How long a booking is remembered after its last night, and a corrected difference is shown.
 const KEPT_DAYS: i32 = 7;
@@ -27,7 +26,8 @@ const QUICK_RETRIES: u32 = 5;
 /// The time between attempts to send the backlog while sales are paused.
 const PAUSED_SECS: i64 = 4;
 
-pub(crate) fn announce(turn: &mut Turn<'_, Channels>, request: AnnounceWrite) -> Result<(), Refusal> {
+#[group::handler]
+fn announce(turn: &mut Turn<'_>, request: AnnounceWrite) -> Result<(), Refusal> {
     let link = turn.get(&LINKS, &request.hotel).filter(|link| link.generation == turn.generation());
     let mut link = link.ok_or(Refusal::Changed)?;
     let running = link.running.as_mut().filter(|one| one.id == request.exchange).ok_or(Refusal::Changed)?;
@@ -37,7 +37,7 @@ pub(crate) fn announce(turn: &mut Turn<'_, Channels>, request: AnnounceWrite) ->
     Ok(())
 }
 
-pub(crate) fn exchanged(turn: &mut Turn<'_, Channels>, Exchanged { hotel, exchange, report }: Exchanged) {
+pub(crate) fn exchanged(turn: &mut Turn<'_>, Exchanged { hotel, exchange, report }: Exchanged) {
     let Some(mut link) = turn.get(&LINKS, &hotel) else { return };
     let Some(running) = link.running.clone().filter(|one| one.id == exchange) else { return };
     budget::record(&mut link, &report, &running, turn.now());
@@ -138,7 +138,7 @@ fn fail(link: &mut Link, kind: FailureKind, detail: String, now: Timestamp) {
 }
 
 struct Record<'a, 'b> {
-    turn: &'a mut Turn<'b, Channels>,
+    turn: &'a mut Turn<'b>,
     hotel: HotelId,
     link: Link,
     differences: Vec<Difference>,

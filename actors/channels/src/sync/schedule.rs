@@ -1,15 +1,14 @@
 //! Decides when the next exchange begins, and what the credits allow it to do.
 
-use contracts::channels::{AriChanged, FailureKind};
+use contracts::channels::{AriChanged, FailureKind, PokeConnection};
 use contracts::reservations::{Nights, WatchAri};
 use domain::HotelId;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::budget::{Allowance, Budget, ROUTINE_SECS};
 use crate::link::{ALL_NIGHTS, Link, Running, Spans, Steps};
 use crate::state::{LINKS, SENT};
-use crate::{Channels, Effect, Timer, inbox};
+use crate::{Effect, Timer, Turn, inbox};
 
 /// The time between attempts that are unlikely to succeed without staff.
 pub(super) const RETRY_SECS_MAX: i64 = 300;
@@ -24,10 +23,8 @@ const UNANSWERED_DOUBT_SECS: i64 = 600;
 /// The credits that webhooks can use in vain before they are delayed. An earlier poll has often found their booking.
 const IDLE_POKES_PERCENT: u32 = 2;
 
-pub(crate) fn ari_changed(
-    turn: &mut Turn<'_, Channels>,
-    AriChanged { hotel, room_type, nights }: AriChanged,
-) {
+#[group::handler]
+fn ari_changed(turn: &mut Turn<'_>, AriChanged { hotel, room_type, nights }: AriChanged) {
     let Some(mut link) = turn.get(&LINKS, &hotel).filter(|link| link.is_on) else { return };
     // A day that is closed to departure can close a price of the night before.
     let nights = nights.map_or(ALL_NIGHTS, |nights| Nights { from: nights.from.plus_days(-1), ..nights });
@@ -39,7 +36,8 @@ pub(crate) fn ari_changed(
 }
 
 /// Each call that finds nothing doubles the delay, until the routine polls come first. So a flood of calls costs few credits.
-pub(crate) fn poke(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
+#[group::handler]
+fn poke(turn: &mut Turn<'_>, PokeConnection { hotel, .. }: PokeConnection) {
     let Some(mut link) = turn.get(&LINKS, &hotel).filter(|link| link.is_on && link.reading.poll_at.is_none())
     else {
         return;
@@ -53,7 +51,7 @@ pub(crate) fn poke(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
 }
 
 /// After a loss of turns: reads the bookings, and compares everything.
-pub(crate) fn read_again(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
+pub(crate) fn read_again(turn: &mut Turn<'_>, hotel: HotelId) {
     if let Some(mut link) = turn.get(&LINKS, &hotel).filter(|link| link.is_on) {
         link.reading.is_behind = true;
         link.comparison.next_at = turn.now();
@@ -62,7 +60,7 @@ pub(crate) fn read_again(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
 }
 
 /// Continues the work that has waited for the inbox.
-pub(crate) fn resume(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
+pub(crate) fn resume(turn: &mut Turn<'_>, hotel: HotelId) {
     if inbox::is_settled_in(turn, hotel)
         && let Some(mut link) = turn.get(&LINKS, &hotel)
     {
@@ -70,7 +68,7 @@ pub(crate) fn resume(turn: &mut Turn<'_, Channels>, hotel: HotelId) {
     }
 }
 
-pub(crate) fn fire(turn: &mut Turn<'_, Channels>, hotel: HotelId, at: Timestamp) {
+pub(crate) fn fire(turn: &mut Turn<'_>, hotel: HotelId, at: Timestamp) {
     if let Some(mut link) = turn.get(&LINKS, &hotel).filter(|link| link.timer_at == Some(at)) {
         link.timer_at = None;
         advance(turn, hotel, &mut link);
@@ -78,7 +76,7 @@ pub(crate) fn fire(turn: &mut Turn<'_, Channels>, hotel: HotelId, at: Timestamp)
 }
 
 /// Begins an exchange or sets a timer, unless one is running, and stores the link.
-pub(super) fn advance(turn: &mut Turn<'_, Channels>, hotel: HotelId, link: &mut Link) {
+pub(super) fn advance(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link) {
     let now = turn.now();
     if link.running.is_none() && (link.access.code.is_some() || link.access.credential.is_some()) {
         let was_clock_ahead = link.routine_at > now.plus_secs(RETRY_SECS_MAX.max(2 * link.share.round_secs))
@@ -126,7 +124,7 @@ pub(super) const fn effect_key(hotel: HotelId) -> u128 {
     hotel.0 ^ 1
 }
 
-fn begin_comparison(turn: &mut Turn<'_, Channels>, hotel: HotelId, link: &mut Link, budget: &Budget) {
+fn begin_comparison(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link, budget: &Budget) {
     // Hotels that were switched on together must not use the credits of one period every day.
     let earlier = if budget.is_shared() { i64::from(hotel.0 as u32) % (COMPARE_SECS / 2) } else { 0 };
     link.comparison.next_at = turn.now().plus_secs(COMPARE_SECS - earlier);
@@ -143,7 +141,7 @@ fn begin_comparison(turn: &mut Turn<'_, Channels>, hotel: HotelId, link: &mut Li
     }
 }
 
-fn begin(turn: &mut Turn<'_, Channels>, hotel: HotelId, link: &mut Link, budget: &Budget, steps: Steps) {
+fn begin(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link, budget: &Budget, steps: Steps) {
     let changed = std::mem::take(&mut link.sending.changed);
     link.sending.backlog.add_all(&changed);
     link.sending.urgent.extend(changed.0.into_keys());

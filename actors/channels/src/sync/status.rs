@@ -1,7 +1,8 @@
 //! The status of connections, for staff and for operators.
 
 use contracts::channels::{
-    Answer, Connection, ConnectionState, Difference, FailureKind, Query, Refusal, RemoteProperty,
+    Answer, Connection, ConnectionState, Difference, FailureKind, GetConnection, GetWebhookSerial,
+    HasConnections, Query, Refusal, RemoteProperty,
 };
 use contracts::scope::CONNECTIONS_WRITE;
 use domain::HotelId;
@@ -15,13 +16,19 @@ use crate::state::{DIFFERENCES, FAILING, LINKS, PROPERTIES, SENT};
 /// The most hotels that the cluster's status names.
 const NOTICES_MAX: usize = 5;
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Result<Box<Connection>, Refusal> {
+#[group::handler]
+fn get(
+    view: &View<'_>,
+    caller: &Principal,
+    GetConnection { hotel, .. }: GetConnection,
+) -> Result<Box<Connection>, Refusal> {
     access::require(caller, hotel, CONNECTIONS_WRITE)?;
     let link = view.get(&LINKS, &hotel).ok_or(Refusal::NoConnection)?;
     Ok(describe(hotel, link, view.get(&PROPERTIES, &hotel), view.get(&DIFFERENCES, &hotel), view.now()))
 }
 
-pub(crate) fn webhook_serial(view: &View<'_>, hotel: HotelId) -> Result<u32, Refusal> {
+#[group::handler]
+fn webhook_serial(view: &View<'_>, GetWebhookSerial { hotel, .. }: GetWebhookSerial) -> Result<u32, Refusal> {
     view.get(&LINKS, &hotel).map(|link| link.webhook_serial).ok_or(Refusal::NoConnection)
 }
 
@@ -109,4 +116,9 @@ pub(super) fn describe(
         differences: differences.unwrap_or_default(),
         differences_omitted: link.comparison.differences_omitted,
     })
+}
+
+#[group::handler]
+fn has_connections(view: &View<'_>, _: HasConnections) -> bool {
+    view.all(&LINKS).next().is_some()
 }

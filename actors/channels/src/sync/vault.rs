@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use contracts::channels::{FailureKind, Refusal, StoreCredential};
 use domain::HotelId;
-use group::{EffectContext, Failure, Turn};
+use group::{EffectContext, Failure};
 use token::Seal;
 
 use super::adapter::Fault;
-use crate::Channels;
+use crate::Turn;
 use crate::state::LINKS;
 
 /// It outlasts an election.
@@ -37,7 +37,8 @@ impl Vault {
     }
 }
 
-pub(crate) fn store(turn: &mut Turn<'_, Channels>, request: StoreCredential) -> Result<(), Refusal> {
+#[group::handler]
+fn store(turn: &mut Turn<'_>, request: StoreCredential) -> Result<(), Refusal> {
     let StoreCredential { hotel, replaced, credential } = request;
     let link = turn.get(&LINKS, &hotel).filter(|link| link.access.credential.as_ref() == Some(&replaced));
     let mut link = link.ok_or(Refusal::Changed)?;

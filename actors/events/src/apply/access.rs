@@ -2,9 +2,11 @@
 
 use contracts::events::{EndAccess, Viewer};
 
-use super::{T, endpoint};
+use super::endpoint;
+use crate::Turn;
 
-pub(super) fn end_access(turn: &mut T<'_>, request: &EndAccess) {
+#[group::handler]
+fn end_access(turn: &mut Turn<'_>, request: &EndAccess) {
     let of_client = Viewer { subject: request.client_id.clone(), ..Viewer::default() };
     for row in endpoint::owned(turn, &of_client) {
         match &request.left {

@@ -7,12 +7,13 @@ use contracts::events::{
 };
 use domain::{EndpointId, EventId};
 
-use super::{T, endpoint, round};
-use crate::Effect;
+use super::{endpoint, round};
 use crate::query::may_get;
 use crate::state::{DELIVERIES, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState, limits};
+use crate::{Effect, Turn};
 
-pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
+#[group::handler]
+fn delivered(turn: &mut Turn<'_>, request: Delivered) {
     let Delivered { endpoint: id, until, mut progress, events } = request;
     // Deleted meanwhile.
     let Some((mut reader, row)) = turn.get(&READERS, &id).zip(turn.get(&ENDPOINTS, &id)) else { return };
@@ -55,7 +56,7 @@ pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
 }
 
 /// Stores the result of an attempt, or that the event waits.
-fn record(turn: &mut T<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> DeliveryStatus {
+fn record(turn: &mut Turn<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> DeliveryStatus {
     let now = turn.now();
     let key = (endpoint, result.event);
     let mut row = turn.get(&DELIVERIES, &key).unwrap_or_else(|| DeliveryRow {
@@ -107,12 +108,12 @@ fn pause_secs(failures: usize) -> i64 {
     limits::RETRY_SECS.saturating_mul(factor).min(limits::RETRY_SECS_MAX)
 }
 
-pub(super) fn first_pending(turn: &T<'_>, endpoint: EndpointId, object: u128) -> Option<EventId> {
+pub(super) fn first_pending(turn: &Turn<'_>, endpoint: EndpointId, object: u128) -> Option<EventId> {
     turn.scan(&PENDING, &(endpoint, object), 1).first().map(|((_, _, event), ())| *event)
 }
 
 /// Takes the time of the next attempt from a delivery, which is not the first of its object any more.
-pub(super) fn wait(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
+pub(super) fn wait(turn: &mut Turn<'_>, endpoint: EndpointId, event: EventId) {
     let key = (endpoint, event);
     let Some(mut row) = turn.get(&DELIVERIES, &key) else { return };
     if row.delivery.next_attempt_at.take().is_some() {
@@ -121,7 +122,7 @@ pub(super) fn wait(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
 }
 
 /// Makes the first pending delivery of an object due, unless it already has a time.
-pub(super) fn schedule_first(turn: &mut T<'_>, endpoint: EndpointId, object: u128) {
+pub(super) fn schedule_first(turn: &mut Turn<'_>, endpoint: EndpointId, object: u128) {
     let Some(event) = first_pending(turn, endpoint, object) else { return };
     let Some(mut row) = turn.get(&DELIVERIES, &(endpoint, event)) else { return };
     if row.delivery.next_attempt_at.is_none() {
@@ -131,7 +132,7 @@ pub(super) fn schedule_first(turn: &mut T<'_>, endpoint: EndpointId, object: u12
 }
 
 /// Disables an endpoint without any success for three days. Its pending deliveries and later events wait until it is enabled.
-fn disable_failing(turn: &mut T<'_>, id: EndpointId, reader: crate::state::Reader) {
+fn disable_failing(turn: &mut Turn<'_>, id: EndpointId, reader: crate::state::Reader) {
     if let Some(mut row) = turn.get(&ENDPOINTS, &id)
         && row.endpoint.status == EndpointStatus::Enabled
     {

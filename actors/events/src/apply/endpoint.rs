@@ -7,10 +7,12 @@ use contracts::events::{
 use domain::{EndpointId, EventId};
 use protocol::{Principal, Slot};
 
-use super::{T, find_own, remove_old, round};
+use super::{find_own, remove_old, round};
+use crate::Turn;
 use crate::state::{AUDIENCES, ENDPOINTS, EndpointRow, FEED, READERS, Reader, ReaderState, limits};
 
-pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<Endpoint>, Refusal> {
+#[group::handler]
+fn create(turn: &mut Turn<'_>, request: CreateEndpoint) -> Result<Box<Endpoint>, Refusal> {
     let viewer = Viewer::of(turn.caller());
     if !is_client(turn.caller()) {
         return Err(Refusal::NotAClient);
@@ -47,7 +49,8 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
     Ok(Box::new(endpoint))
 }
 
-pub(super) fn update(turn: &mut T<'_>, request: UpdateEndpoint) -> Result<Box<Endpoint>, Refusal> {
+#[group::handler]
+fn update(turn: &mut Turn<'_>, request: UpdateEndpoint) -> Result<Box<Endpoint>, Refusal> {
     let UpdateEndpoint { endpoint: id, expect, change } = request;
     let row = find_expected(turn, id, expect)?;
     let mut endpoint = row.endpoint.clone();
@@ -87,14 +90,15 @@ pub(super) fn update(turn: &mut T<'_>, request: UpdateEndpoint) -> Result<Box<En
 }
 
 /// The events since now wait until the endpoint is enabled again.
-pub(super) fn disable(turn: &mut T<'_>, id: EndpointId, mut reader: Reader) {
+pub(super) fn disable(turn: &mut Turn<'_>, id: EndpointId, mut reader: Reader) {
     if reader.state == ReaderState::Idle {
         reader.state = ReaderState::Waiting;
     }
     turn.put(&READERS, &id, &reader);
 }
 
-pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<Box<Endpoint>, Refusal> {
+#[group::handler]
+fn rotate_secret(turn: &mut Turn<'_>, request: &RotateSecret) -> Result<Box<Endpoint>, Refusal> {
     let mut row = find_expected(turn, request.endpoint, request.expect)?;
     // No writes above this line, no refusals below it.
     row.endpoint.key += 1;
@@ -105,7 +109,8 @@ pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<
     Ok(save(turn, row))
 }
 
-pub(super) fn delete(turn: &mut T<'_>, request: &DeleteEndpoint) -> Result<(), Refusal> {
+#[group::handler]
+fn delete(turn: &mut Turn<'_>, request: &DeleteEndpoint) -> Result<(), Refusal> {
     let row = find_expected(turn, request.endpoint, request.expect)?;
     // No writes above this line, no refusals below it.
     remove(turn, row.endpoint.id);
@@ -113,20 +118,20 @@ pub(super) fn delete(turn: &mut T<'_>, request: &DeleteEndpoint) -> Result<(), R
 }
 
 /// Removes an endpoint and all its rows. A round that is in progress ends without effect.
-pub(super) fn remove(turn: &mut T<'_>, id: EndpointId) {
+pub(super) fn remove(turn: &mut Turn<'_>, id: EndpointId) {
     turn.remove(&ENDPOINTS, &id);
     turn.remove(&READERS, &id);
     remove_old::remove_deleted(turn, id);
 }
 
 /// Takes the events away from an endpoint that `left` may not see.
-pub(super) fn restrict(turn: &mut T<'_>, mut row: EndpointRow, left: &Viewer) {
+pub(super) fn restrict(turn: &mut Turn<'_>, mut row: EndpointRow, left: &Viewer) {
     row.viewer = row.viewer.within(left);
     turn.put(&ENDPOINTS, &row.endpoint.id, &row);
 }
 
 /// The endpoints of an owner.
-pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
+pub(super) fn owned(turn: &Turn<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
     let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX).into_iter();
     let rows = found.filter_map(|((_, id), ())| turn.get(&ENDPOINTS, &id));
@@ -134,7 +139,7 @@ pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
 }
 
 /// An endpoint takes its owner's events to any address, and has a secret.
-fn audit(turn: &mut T<'_>, kind: SecurityKind) {
+fn audit(turn: &mut Turn<'_>, kind: SecurityKind) {
     let client_id = Some(turn.caller().client_id.clone());
     let entry =
         RecordSecurityEntry { client_id, ..RecordSecurityEntry::new(kind, turn.caller(), turn.now()) };
@@ -142,14 +147,14 @@ fn audit(turn: &mut T<'_>, kind: SecurityKind) {
 }
 
 /// Writes a changed endpoint as its next version.
-fn save(turn: &mut T<'_>, mut row: EndpointRow) -> Box<Endpoint> {
+fn save(turn: &mut Turn<'_>, mut row: EndpointRow) -> Box<Endpoint> {
     row.endpoint.version += 1;
     row.endpoint.updated_at = turn.now();
     turn.put(&ENDPOINTS, &row.endpoint.id, &row);
     Box::new(row.endpoint)
 }
 
-fn find_expected(turn: &T<'_>, id: EndpointId, expect: Option<u32>) -> Result<EndpointRow, Refusal> {
+fn find_expected(turn: &Turn<'_>, id: EndpointId, expect: Option<u32>) -> Result<EndpointRow, Refusal> {
     let row = find_own(turn, id)?;
     match expect {
         Some(version) if version != row.endpoint.version => Err(Refusal::Changed),

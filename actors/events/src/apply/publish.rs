@@ -5,15 +5,16 @@ use std::collections::BTreeMap;
 use contracts::events::{Change, EndpointStatus, Event, EventObject, EventType, Publish, audiences, lists};
 use domain::{EndpointId, EventId};
 
-use super::{T, round};
-use crate::Timer;
+use super::round;
 use crate::state::{AUDIENCES, ENDPOINTS, EVENTS, FEED, LISTS, Listed, limits};
+use crate::{Timer, Turn};
 
 /// Gaps that are reported within this time of an announced one belong to the same restore, in seconds.
 const SAME_GAP_SECS: i64 = 60;
 
 /// After a restore, each shard reports a gap. The later reports only widen the gap that was announced.
-pub(super) fn receive(turn: &mut T<'_>, request: Publish) {
+#[group::handler]
+fn receive(turn: &mut Turn<'_>, request: Publish) {
     let [Change { object: EventObject::Gap { since }, .. }] = request.changes[..] else {
         return publish(turn, request);
     };
@@ -28,7 +29,7 @@ pub(super) fn receive(turn: &mut T<'_>, request: Publish) {
     turn.put(&EVENTS, &gap.id, &gap);
 }
 
-pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
+pub(super) fn publish(turn: &mut Turn<'_>, request: Publish) {
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
     // Each endpoint with the first event that it wants.
     let mut wanted = BTreeMap::new();
@@ -73,7 +74,7 @@ pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
 }
 
 /// Appends a [`Publish::gap`].
-pub(crate) fn announce_gap(turn: &mut T<'_>, gap: Publish) {
+pub(crate) fn announce_gap(turn: &mut Turn<'_>, gap: Publish) {
     publish(turn, gap);
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
     let gap = feed.latest;
@@ -86,7 +87,7 @@ pub(crate) fn announce_gap(turn: &mut T<'_>, gap: Publish) {
     }
 }
 
-fn wants(turn: &T<'_>, endpoint: EndpointId, change: &Change) -> bool {
+fn wants(turn: &Turn<'_>, endpoint: EndpointId, change: &Change) -> bool {
     turn.get(&ENDPOINTS, &endpoint).is_some_and(|row| {
         row.endpoint.status == EndpointStatus::Enabled
             && row.viewer.may_see(&change.object)

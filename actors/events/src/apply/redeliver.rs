@@ -7,11 +7,13 @@ use contracts::events::{
 use domain::{EndpointId, EventId};
 
 use super::delivered::{first_pending, schedule_first, wait};
-use super::{T, find_own, round};
+use super::{find_own, round};
+use crate::Turn;
 use crate::query::may_get;
 use crate::state::{DELIVERIES, DeliveryRow, EVENTS, FEED, READERS, ReaderState};
 
-pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery, Refusal> {
+#[group::handler]
+fn send_test(turn: &mut Turn<'_>, request: &SendTest) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
     if row.endpoint.status != EndpointStatus::Enabled {
         return Err(Refusal::Disabled);
@@ -26,7 +28,8 @@ pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery
     Ok(request_delivery(turn, request.endpoint, id, &change))
 }
 
-pub(super) fn redeliver(turn: &mut T<'_>, request: &Redeliver) -> Result<Delivery, Refusal> {
+#[group::handler]
+fn redeliver(turn: &mut Turn<'_>, request: &Redeliver) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
     let event = turn.get(&EVENTS, &request.event).filter(|event| may_get(&row, event));
     let event = event.ok_or(Refusal::NoSuchEvent)?;
@@ -38,7 +41,7 @@ pub(super) fn redeliver(turn: &mut T<'_>, request: &Redeliver) -> Result<Deliver
 }
 
 /// Makes a delivery pending, and starts a round if none is in progress.
-fn request_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, change: &Change) -> Delivery {
+fn request_delivery(turn: &mut Turn<'_>, endpoint: EndpointId, event: EventId, change: &Change) -> Delivery {
     let now = turn.now();
     let object = change.object.order_key();
     let key = (endpoint, event);

@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 use contracts::events::lists;
 use domain::{EndpointId, EventId};
 
-use super::T;
 use super::delivered::schedule_first;
-use crate::Timer;
 use crate::state::{DELIVERIES, ENDPOINTS, EVENTS, FEED, LISTS, limits};
+use crate::{Timer, Turn};
 
-pub(crate) fn remove_old(turn: &mut T<'_>) {
+pub(crate) fn remove_old(turn: &mut Turn<'_>) {
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
     let oldest_kept = EventId::first_at(turn.now().plus_secs(-limits::EVENT_SECS));
     let old = turn.scan_while(&EVENTS, &(), Some(&feed.removed), limits::REMOVED_MAX, |id| *id < oldest_kept);
@@ -41,7 +40,7 @@ pub(crate) fn remove_old(turn: &mut T<'_>) {
 }
 
 /// Removes the deliveries of removed events, and returns whether there may be more of them.
-fn remove_deliveries(turn: &mut T<'_>, removed: EventId) -> bool {
+fn remove_deliveries(turn: &mut Turn<'_>, removed: EventId) -> bool {
     let mut left = limits::REMOVED_MAX;
     for (endpoint, _) in turn.first(&ENDPOINTS, usize::MAX) {
         left -= remove_some(turn, endpoint, removed, left);
@@ -53,7 +52,7 @@ fn remove_deliveries(turn: &mut T<'_>, removed: EventId) -> bool {
 }
 
 /// Removes the deliveries of a deleted endpoint.
-pub(crate) fn remove_deleted(turn: &mut T<'_>, endpoint: EndpointId) {
+pub(crate) fn remove_deleted(turn: &mut Turn<'_>, endpoint: EndpointId) {
     let last = EventId(u128::MAX);
     if remove_some(turn, endpoint, last, limits::REMOVED_MAX) == limits::REMOVED_MAX {
         turn.schedule(turn.now(), Timer::RemoveDeliveries(endpoint));
@@ -61,7 +60,7 @@ pub(crate) fn remove_deleted(turn: &mut T<'_>, endpoint: EndpointId) {
 }
 
 /// Removes at most `rows_max` deliveries of events up to `last`, and returns their number.
-fn remove_some(turn: &mut T<'_>, endpoint: EndpointId, last: EventId, rows_max: usize) -> usize {
+fn remove_some(turn: &mut Turn<'_>, endpoint: EndpointId, last: EventId, rows_max: usize) -> usize {
     let old = turn.scan_while(&DELIVERIES, &(endpoint,), None, rows_max, |(_, event)| *event <= last);
     for (key, _) in &old {
         turn.remove(&DELIVERIES, key);

@@ -3,12 +3,11 @@
 use contracts::events::{EndpointStatus, Progress};
 use domain::{EndpointId, EventId};
 
-use super::T;
 use crate::state::{DUE, ENDPOINTS, FEED, READERS, Reader, ReaderState};
-use crate::{Effect, Timer};
+use crate::{Effect, Timer, Turn};
 
 /// An event that the endpoint wants was published.
-pub(super) fn published(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) {
+pub(super) fn published(turn: &mut Turn<'_>, endpoint: EndpointId, event: EventId) {
     let Some(mut reader) = turn.get(&READERS, &endpoint) else { return };
     match reader.state {
         ReaderState::Idle => {
@@ -25,7 +24,7 @@ pub(super) fn published(turn: &mut T<'_>, endpoint: EndpointId, event: EventId) 
 }
 
 /// Starts a round, whatever the endpoint waits for.
-pub(super) fn start(turn: &mut T<'_>, endpoint: EndpointId, mut reader: Reader) {
+pub(super) fn start(turn: &mut Turn<'_>, endpoint: EndpointId, mut reader: Reader) {
     if reader.state != ReaderState::Working {
         reader.state = ReaderState::Working;
         turn.effect(endpoint.0, &Effect::Deliver { endpoint });
@@ -35,7 +34,7 @@ pub(super) fn start(turn: &mut T<'_>, endpoint: EndpointId, mut reader: Reader) 
 }
 
 /// The timer of an endpoint.
-pub(crate) fn retry(turn: &mut T<'_>, endpoint: EndpointId) {
+pub(crate) fn retry(turn: &mut Turn<'_>, endpoint: EndpointId) {
     let Some(mut reader) = turn.get(&READERS, &endpoint) else { return };
     if reader.timer.is_some_and(|at| at <= turn.now()) {
         reader.timer = None;
@@ -49,7 +48,7 @@ pub(crate) fn retry(turn: &mut T<'_>, endpoint: EndpointId) {
 }
 
 /// An idle endpoint wants no event that was published so far. Says so by its position, before its wishes change.
-pub(super) fn settled(turn: &T<'_>, mut reader: Reader) -> Reader {
+pub(super) fn settled(turn: &Turn<'_>, mut reader: Reader) -> Reader {
     if reader.state == ReaderState::Idle {
         reader.until = turn.get(&FEED, &0).unwrap_or_default().latest.max(reader.until);
     }
@@ -57,7 +56,7 @@ pub(super) fn settled(turn: &T<'_>, mut reader: Reader) -> Reader {
 }
 
 /// Starts the next round if there is something to deliver, or waits until there is. No round is in progress.
-pub(super) fn go_on(turn: &mut T<'_>, endpoint: EndpointId, mut reader: Reader, progress: Progress) {
+pub(super) fn go_on(turn: &mut Turn<'_>, endpoint: EndpointId, mut reader: Reader, progress: Progress) {
     let enabled =
         turn.get(&ENDPOINTS, &endpoint).is_some_and(|row| row.endpoint.status == EndpointStatus::Enabled);
     reader.state = match progress {

@@ -7,16 +7,15 @@
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::{
     AccountPassAdvanced, AccountSecrets, BankAccountId, BankMode, BeginPass, EnterIntent, InvalidField, Pass,
-    PassStep, Refusal, SetBankAccount, reconcile_from,
+    PassStep, Refusal, RemoveBankAccount, SetBankAccount, reconcile_from,
 };
 use contracts::{scope, staff_may};
 use domain::HotelId;
 use protocol::codec;
 
-use super::T;
 use crate::accounts::Account;
 use crate::state::{ACCOUNTS, BANK, PAYMENTS, Record};
-use crate::{Effect, Timer, limits};
+use crate::{Effect, Timer, Turn, limits};
 
 /// The longest id of an account, in bytes.
 const ID_BYTES_MAX: usize = 64;
@@ -26,7 +25,8 @@ const PASSES_PER_SEC: i64 = 4;
 const RETRY_SECS: i64 = 5;
 const RETRY_SECS_MAX: i64 = 3600;
 
-pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refusal> {
+#[group::handler]
+fn set(turn: &mut Turn<'_>, request: SetBankAccount) -> Result<(), Refusal> {
     let SetBankAccount { hotel, keys, sealed_webhook_secret, only_earlier_payments } = request;
     require_right(turn, hotel)?;
     let all = of_hotel(turn, hotel);
@@ -76,7 +76,8 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankAccount) -> Result<(), Refus
     Ok(())
 }
 
-pub(super) fn remove(turn: &mut T<'_>, hotel: HotelId) -> Result<(), Refusal> {
+#[group::handler]
+fn remove(turn: &mut Turn<'_>, RemoveBankAccount { hotel, .. }: RemoveBankAccount) -> Result<(), Refusal> {
     require_right(turn, hotel)?;
     let current = of_hotel(turn, hotel).into_iter().find(|(_, account)| account.ended_at.is_none());
     let (id, account) = current.ok_or(Refusal::NoBankAccount)?;
@@ -89,7 +90,7 @@ pub(super) fn remove(turn: &mut T<'_>, hotel: HotelId) -> Result<(), Refusal> {
 
 /// Deletes the accounts of other modes when the store switches to `mode`. They can only have been test
 /// accounts.
-pub(super) fn end_other_modes(turn: &mut T<'_>, mode: BankMode) {
+pub(super) fn end_other_modes(turn: &mut Turn<'_>, mode: BankMode) {
     for (id, account) in turn.first(&ACCOUNTS, usize::MAX) {
         if account.secrets.keys.mode != mode {
             turn.remove(&ACCOUNTS, &id);
@@ -98,18 +99,18 @@ pub(super) fn end_other_modes(turn: &mut T<'_>, mode: BankMode) {
 }
 
 /// The account that new payments of a hotel go to; `None`: the server's.
-pub(super) fn current(turn: &T<'_>, hotel: HotelId) -> Option<BankAccountId> {
+pub(super) fn current(turn: &Turn<'_>, hotel: HotelId) -> Option<BankAccountId> {
     of_hotel(turn, hotel).into_iter().find(|(_, account)| account.ended_at.is_none()).map(|(id, _)| id)
 }
 
-pub(super) fn of_hotel(turn: &T<'_>, hotel: HotelId) -> Vec<(BankAccountId, Account)> {
+pub(super) fn of_hotel(turn: &Turn<'_>, hotel: HotelId) -> Vec<(BankAccountId, Account)> {
     turn.scan(&ACCOUNTS, &hotel, limits::ACCOUNTS_MAX)
 }
 
 /// Whether charging the saved card of `record` must wait for reconciliation after a data loss. The card's
 /// account may have a lost charge or cancellation, and the hotel's current account may have a lost payment by
 /// the guest.
-pub(super) fn is_unread(turn: &T<'_>, record: &Record) -> bool {
+pub(super) fn is_unread(turn: &Turn<'_>, record: &Record) -> bool {
     let accounts = record.hotel().map(|hotel| of_hotel(turn, hotel)).unwrap_or_default();
     accounts.iter().any(|(id, account)| {
         account.is_set_back && (account.ended_at.is_none() || record.account.as_ref() == Some(id))
@@ -118,7 +119,7 @@ pub(super) fn is_unread(turn: &T<'_>, record: &Record) -> bool {
 
 /// Whether an intent may be restored as a payment. A hotel can write any metadata in its own account, so an
 /// intent found there must be for a booking at that hotel, and must not refer to another account's payment.
-pub(super) fn may_enter(turn: &T<'_>, found: &EnterIntent) -> bool {
+pub(super) fn may_enter(turn: &Turn<'_>, found: &EnterIntent) -> bool {
     let Some(&(hotel, _)) = found.account.as_ref() else { return true };
     let is_same = |record: Record| {
         record.reservation == found.reservation
@@ -132,7 +133,7 @@ pub(super) fn may_enter(turn: &T<'_>, found: &EnterIntent) -> bool {
 
 /// Starts the accounts' passes when the server's pass begins. After a data loss, a running pass covers too
 /// short a period, so it is restarted.
-pub(super) fn begin_passes(turn: &mut T<'_>, request: BeginPass) {
+pub(super) fn begin_passes(turn: &mut Turn<'_>, request: BeginPass) {
     for (position, (id, mut account)) in (0_i64..).zip(turn.first(&ACCOUNTS, usize::MAX)) {
         if request.catches_up {
             account.is_set_back = true;
@@ -145,14 +146,15 @@ pub(super) fn begin_passes(turn: &mut T<'_>, request: BeginPass) {
 }
 
 /// Starts a pass after a payment has failed, to check whether the account's keys still work.
-pub(super) fn check(turn: &mut T<'_>, id: &BankAccountId) {
+pub(super) fn check(turn: &mut Turn<'_>, id: &BankAccountId) {
     if let Some(account) = turn.get(&ACCOUNTS, id).filter(|account| account.pass.is_none()) {
         begin_pass(turn, id.clone(), account, 0);
     }
 }
 
 /// Records the progress of an account's pass, and continues, retries or completes it.
-pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
+#[group::handler]
+fn pass_advanced(turn: &mut Turn<'_>, request: AccountPassAdvanced) {
     let AccountPassAdvanced { account: id, run, pass, pause_secs } = request;
     let is_running = |account: &Account| account.pass.as_ref().is_some_and(|(own, _)| *own == run);
     let Some(mut account) = turn.get(&ACCOUNTS, &id).filter(is_running) else { return };
@@ -180,7 +182,7 @@ pub(super) fn pass_advanced(turn: &mut T<'_>, request: AccountPassAdvanced) {
 
 /// Queues the next pages of a pass, now or after a delay. The effect does nothing if the pass has been
 /// abandoned by then.
-pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause_secs: i64) {
+pub(super) fn proceed(turn: &mut Turn<'_>, account: BankAccountId, run: u128, pause_secs: i64) {
     if pause_secs > 0 {
         turn.schedule(turn.now().plus_secs(pause_secs), Timer::ReconcileAccount(account, run));
     } else {
@@ -190,7 +192,7 @@ pub(super) fn proceed(turn: &mut T<'_>, account: BankAccountId, run: u128, pause
 }
 
 /// Saves an account with a new pass, replacing any running one.
-fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
+fn begin_pass(turn: &mut Turn<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
     let run = turn.fresh_random();
     let until = turn.now();
     let pass = Pass {
@@ -207,16 +209,16 @@ fn begin_pass(turn: &mut T<'_>, id: BankAccountId, account: Account, pause_secs:
     proceed(turn, id, run, pause_secs);
 }
 
-fn save(turn: &mut T<'_>, id: &BankAccountId, mut account: Account) {
+fn save(turn: &mut Turn<'_>, id: &BankAccountId, mut account: Account) {
     account.saved_at = turn.now();
     turn.put(&ACCOUNTS, id, &account);
 }
 
-fn require_right(turn: &T<'_>, hotel: HotelId) -> Result<(), Refusal> {
+fn require_right(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
     staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE).then_some(()).ok_or(Refusal::NotYourHotel)
 }
 
-fn audit(turn: &mut T<'_>, hotel: HotelId) {
+fn audit(turn: &mut Turn<'_>, hotel: HotelId) {
     let entry = RecordSecurityEntry::new(SecurityKind::StripeAccountChanged, turn.caller(), turn.now());
     turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
 }

@@ -4,12 +4,18 @@ use contracts::payments::RefundStatus;
 use contracts::reservations::RefundChanged;
 use domain::Money;
 
-use super::{T, bank_mode, refund, refund_receipt, save};
+use super::{bank_mode, refund, refund_receipt, save};
+use crate::Turn;
 use crate::state::{Record, RefundRow, TimelineEvent};
 
 /// Records a refund that staff has just paid out, by the method in `row` or else in the way in which the payment came. Staff refunds an
 /// imported card payment in the dashboard of the bank that has it. The caller emits the report.
-pub(super) fn pay_out(turn: &mut T<'_>, mut record: Record, row: RefundRow, amount: Money) -> RefundChanged {
+pub(super) fn pay_out(
+    turn: &mut Turn<'_>,
+    mut record: Record,
+    row: RefundRow,
+    amount: Money,
+) -> RefundChanged {
     let now = turn.now();
     let id = row.id;
     let how = if bank_mode::is_of_earlier_test(turn, &record) {

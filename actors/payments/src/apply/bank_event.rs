@@ -2,11 +2,11 @@
 
 use contracts::payments::{BankAccountId, BankEvent, BankEventReply, RefundStatus};
 
-use super::{T, check, refund};
+use super::{check, refund};
 use crate::state::{PARKED, PARKED_COUNT, PAYMENTS, Parked};
-use crate::{Effect, limits};
+use crate::{Effect, Turn, limits};
 
-fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
+fn bank_event(turn: &mut Turn<'_>, request: BankEvent) -> BankEventReply {
     let is_of_dispute = request.is_of_dispute();
     let BankEvent { event, kind, is_of_refund, payment, intent } = request;
     let record = payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
@@ -44,7 +44,8 @@ fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
 
 /// Handles an event from the server's webhook. Payments in a hotel's own account are skipped: they have their
 /// own webhook, even if it is the same Stripe account.
-pub(super) fn server_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
+#[group::handler]
+fn server_event(turn: &mut Turn<'_>, request: BankEvent) -> BankEventReply {
     let record = request.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     if record.is_some_and(|record| record.account.is_some()) {
         return BankEventReply::Accepted;
@@ -55,7 +56,8 @@ pub(super) fn server_event(turn: &mut T<'_>, request: BankEvent) -> BankEventRep
 
 /// Handles an event from a hotel's webhook. The hotel may use its account for other business, so unknown
 /// events are not stored.
-pub(super) fn account_event(turn: &mut T<'_>, request: contracts::payments::AccountEvent) {
+#[group::handler]
+fn account_event(turn: &mut Turn<'_>, request: contracts::payments::AccountEvent) {
     let record = request.event.payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     if record.is_some_and(|record| record.account.as_ref() == Some(&request.account)) {
         bank_event(turn, request.event);
@@ -65,7 +67,7 @@ pub(super) fn account_event(turn: &mut T<'_>, request: contracts::payments::Acco
 }
 
 /// Asks the bank about the charge of an unknown payment, which retention may have deleted as failed. Its other events move no money.
-fn find_charge(turn: &mut T<'_>, event: &BankEvent, account: Option<BankAccountId>) {
+fn find_charge(turn: &mut Turn<'_>, event: &BankEvent, account: Option<BankAccountId>) {
     if let (Some(payment), Some(intent)) = (event.payment, &event.intent)
         && event.kind == "payment_intent.succeeded"
         && !turn.has(&PAYMENTS, &payment)
@@ -74,7 +76,7 @@ fn find_charge(turn: &mut T<'_>, event: &BankEvent, account: Option<BankAccountI
     }
 }
 
-fn park(turn: &mut T<'_>, event: String, parked: Parked) {
+fn park(turn: &mut Turn<'_>, event: String, parked: Parked) {
     let count = turn.get(&PARKED_COUNT, &0).unwrap_or_default();
     if count >= u64::from(limits::PARKED_MAX)
         && let Some((oldest, _)) = turn.first(&PARKED, 1).pop()

@@ -2,10 +2,11 @@
 
 use contracts::payments::{BankMode, SetBankMode};
 
-use super::T;
+use crate::Turn;
 use crate::state::{BANK, Record};
 
-pub(super) fn set(turn: &mut T<'_>, request: SetBankMode) {
+#[group::handler]
+fn set(turn: &mut Turn<'_>, request: SetBankMode) {
     let before = turn.get(&BANK, &0);
     if before != Some(BankMode::Live) {
         if before != Some(request.mode) {
@@ -17,6 +18,6 @@ pub(super) fn set(turn: &mut T<'_>, request: SetBankMode) {
 
 /// Whether this is a test payment from a bank that has since been replaced. No money moved, so there is none
 /// to pay back.
-pub(super) fn is_of_earlier_test(turn: &T<'_>, record: &Record) -> bool {
+pub(super) fn is_of_earlier_test(turn: &Turn<'_>, record: &Record) -> bool {
     record.mode.is_some_and(|mode| mode.is_test() && turn.get(&BANK, &0).is_some_and(|bank| bank != mode))
 }

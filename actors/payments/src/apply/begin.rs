@@ -3,11 +3,12 @@
 use contracts::payments::{BeginPayment, CheckOpenPayment, Tender};
 use contracts::reservations::PaymentFailed;
 
-use super::{T, account, fail, moved_credit, pass, save, saved_card, succeed};
+use super::{account, fail, moved_credit, pass, save, saved_card, succeed};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
-use crate::{Effect, Timer, limits};
+use crate::{Effect, Timer, Turn, limits};
 
-pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
+#[group::handler]
+fn begin(turn: &mut Turn<'_>, request: BeginPayment) {
     let BeginPayment { payment, reservation, payable, payer, tender, opened_at } = request;
     // A repeated event.
     if turn.has(&PAYMENTS, &payment) {
@@ -79,7 +80,8 @@ pub(super) fn begin(turn: &mut T<'_>, request: BeginPayment) {
 ///
 /// A captured payment that is not fully refunded is left for reconciliation to book. After a rollback, an
 /// unknown payment may exist at the bank, so the check is repeated until reconciliation has caught up.
-pub(super) fn check_open(turn: &mut T<'_>, check: CheckOpenPayment) {
+#[group::handler]
+pub(super) fn check_open(turn: &mut Turn<'_>, check: CheckOpenPayment) {
     let CheckOpenPayment { payment, reservation } = check;
     let has_failed = match turn.get(&PAYMENTS, &payment) {
         Some(record) if record.stage == Stage::Succeeded => record.left() == 0,

@@ -2,12 +2,13 @@
 
 use contracts::payments::{CancelPayment, Refusal};
 
-use super::{T, fail, require_version, save};
-use crate::Effect;
+use super::{fail, require_version, save};
 use crate::state::{PAYMENTS, Stage, TimelineEvent};
+use crate::{Effect, Turn};
 
 /// Sent by a guest who wants to use another card, or by `reservations` when the hold has ended.
-pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Result<(), Refusal> {
+#[group::handler]
+fn cancel_payment(turn: &mut Turn<'_>, request: &CancelPayment) -> Result<(), Refusal> {
     let payment = request.payment;
     let hold_ended = turn.caller().as_service() == Some("reservations");
     // This group has lost the payment. Reconciliation restores it if the bank has its intent.

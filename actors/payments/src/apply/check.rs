@@ -3,13 +3,14 @@
 use contracts::payments::{GuestReturned, Refusal};
 use domain::PaymentId;
 
-use super::{T, save};
-use crate::limits;
+use super::save;
 use crate::state::{PAYMENTS, Record, Stage};
 use crate::{Effect, Timer};
+use crate::{Turn, limits};
 
 /// The guest returned from 3-D Secure.
-pub(super) fn guest_returned(turn: &mut T<'_>, request: &GuestReturned) -> Result<(), Refusal> {
+#[group::handler]
+fn guest_returned(turn: &mut Turn<'_>, request: &GuestReturned) -> Result<(), Refusal> {
     let record = turn.get(&PAYMENTS, &request.payment).filter(|record| record.is_visible_to(turn.caller()));
     let record = record.ok_or(Refusal::NoSuchPayment)?;
     if is_useful(record.stage) {
@@ -19,7 +20,7 @@ pub(super) fn guest_returned(turn: &mut T<'_>, request: &GuestReturned) -> Resul
 }
 
 /// Timer: polls the intent in case a webhook was lost.
-pub(super) fn recheck(turn: &mut T<'_>, payment: PaymentId) {
+pub(super) fn recheck(turn: &mut Turn<'_>, payment: PaymentId) {
     let Some(mut record) = turn.get(&PAYMENTS, &payment) else { return };
     if record.stage.is_open() && is_useful(record.stage) {
         schedule(turn, &mut record);
@@ -39,7 +40,7 @@ pub(super) fn is_useful(stage: Stage) -> bool {
 }
 
 /// Schedules the next retrieval, with exponential backoff.
-pub(super) fn schedule(turn: &mut T<'_>, record: &mut Record) {
+pub(super) fn schedule(turn: &mut Turn<'_>, record: &mut Record) {
     let pause = limits::RECHECK_SECS << record.rechecks.min(16);
     record.rechecks += 1;
     turn.schedule(turn.now().plus_secs(pause.min(limits::RECHECK_SECS_MAX)), Timer::Recheck(record.id));
@@ -47,7 +48,7 @@ pub(super) fn schedule(turn: &mut T<'_>, record: &mut Record) {
 
 /// Retrieves the intent, or repeats the cancellation if the payment is being cancelled. If a retrieval is
 /// already running, another is queued, because the first result may predate the event.
-pub(super) fn retrieve(turn: &mut T<'_>, mut record: Record) {
+pub(super) fn retrieve(turn: &mut Turn<'_>, mut record: Record) {
     if let Some(intent) = record.intent.clone() {
         if record.stage.is_open() && record.cancelling.is_some() {
             turn.effect(record.id.0, &Effect::Cancel { payment: record.id, intent });
@@ -62,7 +63,7 @@ pub(super) fn retrieve(turn: &mut T<'_>, mut record: Record) {
 }
 
 /// Ends a retrieval, and starts the next if one was queued.
-pub(super) fn completed(turn: &mut T<'_>, record: &mut Record) {
+pub(super) fn completed(turn: &mut Turn<'_>, record: &mut Record) {
     record.checking = false;
     if std::mem::take(&mut record.check_again)
         && let Some(intent) = record.intent.clone()

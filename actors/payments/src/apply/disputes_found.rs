@@ -3,10 +3,11 @@
 use contracts::payments::{DISPUTES_MAX, Dispute, DisputeStatus, RefundStatus};
 use domain::{Money, RefundId};
 
-use super::{T, refund, save};
+use super::{refund, save};
+use crate::Turn;
 use crate::state::{Record, TimelineEvent};
 
-pub(super) fn disputes_found(turn: &mut T<'_>, mut record: Record, disputes: Vec<Dispute>) {
+pub(super) fn disputes_found(turn: &mut Turn<'_>, mut record: Record, disputes: Vec<Dispute>) {
     // If the capture is not recorded yet, the next pass of the reconciliation reports them again.
     let Some(Money { currency, .. }) = record.captured_amount() else { return };
     let version = record.version;

@@ -3,11 +3,12 @@
 use contracts::payments::{EnterIntent, EnterSavedCard, Failure, FindingKind, IntentState};
 use contracts::reservations::PaymentFailed;
 
-use super::{T, check, finding, intent_reported, lost_booking, save, succeed, unmatched};
-use crate::Effect;
+use super::{check, finding, intent_reported, lost_booking, save, succeed, unmatched};
 use crate::state::{BANK, FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
+use crate::{Effect, Turn};
 
-pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
+#[group::handler]
+fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
     if !super::account::may_enter(turn, &request) {
         return;
     }
@@ -86,7 +87,8 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
 
 /// Restores a saved card. If only the payment was lost, the card stays usable. If the booking was lost, it is
 /// reported to staff, as for a paid booking.
-pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
+#[group::handler]
+fn enter_saved_card(turn: &mut Turn<'_>, request: EnterSavedCard) {
     if !super::account::may_enter(turn, &request.found) {
         return;
     }

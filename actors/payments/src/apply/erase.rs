@@ -1,15 +1,17 @@
 //! Anonymises the payments of a reservation. Unless their documents are kept, these lose their texts, and are then rendered from
 //! the anonymised records. The failed payments of a deleted hold are deleted too.
 
-use contracts::payments::{ErasePayer, HoldDeleted};
+use contracts::payments::{ErasePayer, HastenVacuum, HoldDeleted};
 use contracts::reservations::Payer;
 use domain::PaymentId;
 use protocol::{Personal, Urgency};
 
-use super::{T, save};
+use super::save;
+use crate::Turn;
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TEXTS};
 
-pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
+#[group::handler]
+fn erase_payer(turn: &mut Turn<'_>, request: &ErasePayer) {
     erase_notes(turn, request);
     for ((_, id), ()) in turn.scan(&OF_RESERVATION, &request.reservation, usize::MAX) {
         let Some(before) = turn.get(&PAYMENTS, &id) else { continue };
@@ -40,7 +42,8 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
 
 /// Reconciliation skips the intents that have failed, so it does not bring these payments back. It compares all others with the bank,
 /// so a charge or a saved card keeps its record.
-pub(super) fn hold_deleted(turn: &mut T<'_>, request: &HoldDeleted) {
+#[group::handler]
+fn hold_deleted(turn: &mut Turn<'_>, request: &HoldDeleted) {
     let HoldDeleted { reservation, hotel } = *request;
     let urgency = Urgency::Routine;
     for ((_, id), ()) in turn.scan(&OF_RESERVATION, &reservation, usize::MAX) {
@@ -58,7 +61,7 @@ pub(super) fn hold_deleted(turn: &mut T<'_>, request: &HoldDeleted) {
 
 /// Removes staff notes from the reservation's findings. A finding may have no payment record, so this scans
 /// all findings in the slot; there are few.
-fn erase_notes(turn: &mut T<'_>, request: &ErasePayer) {
+fn erase_notes(turn: &mut Turn<'_>, request: &ErasePayer) {
     let slot = request.reservation.slot();
     let mut after = PaymentId(slot.prefix(0));
     while let Some((id, mut finding)) = turn.scan_after(&FINDINGS, &(), &after, 1).pop()
@@ -89,4 +92,9 @@ fn disown(record: &mut Record, hotel: &str) {
     for owner in owners.filter(|owner| owner.starts_with("gst_") || guest.as_ref() == Some(owner)) {
         hotel.clone_into(owner);
     }
+}
+
+#[group::handler]
+fn hasten_vacuum(turn: &mut Turn<'_>, _: HastenVacuum) {
+    turn.hasten_vacuum();
 }

@@ -6,11 +6,11 @@ use contracts::events::{
 use contracts::payments::{Dispute, DisputeStatus, PaymentStatus, RefundStatus};
 use domain::{RefundId, ReservationId};
 
-use super::T;
+use crate::Turn;
 use crate::state::{PAYMENTS, Record, RefundRow};
 
 /// Publishes the differences between `record` and the stored payment.
-pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
+pub(super) fn publish(turn: &mut Turn<'_>, record: &Record) {
     let before = turn.get(&PAYMENTS, &record.id);
     // No money moves with an import.
     if record.is_imported && before.is_none() {
@@ -44,7 +44,7 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
 }
 
 /// Records an outgoing refund in the security log.
-pub(super) fn audit(turn: &mut T<'_>, kind: SecurityKind, record: &Record, refund: RefundId) {
+pub(super) fn audit(turn: &mut Turn<'_>, kind: SecurityKind, record: &Record, refund: RefundId) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
     let minor = record.refunds.iter().find(|row| row.id == refund).map(|row| row.amount);
     let amount = minor.zip(record.currency()).map(|(minor, currency)| domain::Money::new(minor, currency));

@@ -3,11 +3,11 @@
 
 use domain::PaymentId;
 
-use super::{T, fail};
-use crate::Effect;
+use super::fail;
 use crate::state::{PAYMENTS, Stage};
+use crate::{Effect, Turn};
 
-pub(super) fn expire(turn: &mut T<'_>, payment: PaymentId) {
+pub(super) fn expire(turn: &mut Turn<'_>, payment: PaymentId) {
     let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
     match record.stage {
         // Nothing can have been charged. An intent that is reported later is cancelled.

@@ -3,10 +3,11 @@
 use contracts::payments::Failure;
 use contracts::reservations::PaymentFailed;
 
-use super::{T, save};
+use super::save;
+use crate::Turn;
 use crate::state::{Record, Stage, TimelineEvent};
 
-pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
+pub(super) fn fail(turn: &mut Turn<'_>, mut record: Record, code: &str) {
     if !record.stage.is_open() {
         save(turn, &record);
         return;

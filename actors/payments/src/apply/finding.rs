@@ -10,14 +10,15 @@ use contracts::scope;
 use domain::{HotelId, PaymentId, ReservationId};
 
 use super::refund::check_note;
-use super::{T, lost_booking, mail_key, save};
+use super::{lost_booking, mail_key, save};
 use crate::state::{FINDINGS, PAYMENTS, RECONCILED, Record};
-use crate::{Effect, Timer, access, limits};
+use crate::{Effect, Timer, Turn, access, limits};
 
 const DAY_SECS: i64 = 24 * 3600;
 
 /// A captured payment and its reservation differ.
-pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
+#[group::handler]
+fn payment_differs(turn: &mut Turn<'_>, request: PaymentDiffers) {
     let record = turn
         .get(&PAYMENTS, &request.payment)
         .filter(|record| record.version == request.version && !record.unmatched);
@@ -32,7 +33,8 @@ pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
 }
 
 /// Reservations has found that a cancellation or a change was lost.
-pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
+#[group::handler]
+fn reported(turn: &mut Turn<'_>, request: ReportFinding) {
     let ReportFinding { payment, reservation, hotel, kind, outcome } = request;
     // A lost change can be superseded, for example by a cancellation. Other findings for staff stay until
     // they are resolved.
@@ -49,7 +51,8 @@ pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
 }
 
 /// A reservation refers to a payment that neither this service nor the bank has.
-pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
+#[group::handler]
+fn payment_missing(turn: &mut Turn<'_>, request: PaymentMissing) {
     let PaymentMissing { pass, payment, reservation, hotel } = request;
     let compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     if compared.pass != Some(pass) || turn.has(&PAYMENTS, &payment) {
@@ -64,7 +67,7 @@ pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
 }
 
 /// A timer: see [`payment_missing`].
-pub(super) fn still_missing(turn: &mut T<'_>, missing: PaymentMissing) {
+pub(super) fn still_missing(turn: &mut Turn<'_>, missing: PaymentMissing) {
     let PaymentMissing { payment, reservation, hotel, .. } = missing;
     if !turn.has(&PAYMENTS, &payment) && !turn.has(&FINDINGS, &payment) {
         put(turn, payment, reservation, Some(hotel), FindingKind::PaymentMissing);
@@ -72,7 +75,8 @@ pub(super) fn still_missing(turn: &mut T<'_>, missing: PaymentMissing) {
 }
 
 /// Reservations has compared the payment, and has repaired the differences.
-pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
+#[group::handler]
+fn payment_reconciled(turn: &mut Turn<'_>, request: PaymentReconciled) {
     let PaymentReconciled { payment, outcome } = request;
     if let Some(record) = turn.get(&PAYMENTS, &payment).filter(|record| record.unmatched) {
         // This is the reply to a resend. It matters only if the reservation has accepted the payment after
@@ -89,7 +93,8 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
     }
 }
 
-pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Result<Finding, Refusal> {
+#[group::handler]
+fn resolve_finding(turn: &mut Turn<'_>, request: ResolveFinding) -> Result<Finding, Refusal> {
     let ResolveFinding { payment, note } = request;
     let may = |finding: &Finding| access::may(turn.caller(), finding.hotel, scope::BILLING_WRITE);
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.kind.needs_staff() && may(finding));
@@ -102,7 +107,8 @@ pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Resu
     turn.get(&FINDINGS, &payment).ok_or(Refusal::NoSuchFinding)
 }
 
-pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) -> Result<Finding, Refusal> {
+#[group::handler]
+fn mail_affected_guest(turn: &mut Turn<'_>, request: MailAffectedGuest) -> Result<Finding, Refusal> {
     let payment = request.payment;
     let finding = turn
         .get(&FINDINGS, &payment)
@@ -126,7 +132,7 @@ pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) 
 }
 
 /// Records a finding for a payment that exists here.
-pub(super) fn found(turn: &mut T<'_>, record: &Record, kind: FindingKind) {
+pub(super) fn found(turn: &mut Turn<'_>, record: &Record, kind: FindingKind) {
     if !kind.needs_staff() {
         schedule(turn, record.id);
     }
@@ -134,14 +140,14 @@ pub(super) fn found(turn: &mut T<'_>, record: &Record, kind: FindingKind) {
 }
 
 /// Sends `reservations` the current state of a captured payment. The reply is [`PaymentReconciled`].
-pub(super) fn send(turn: &mut T<'_>, record: &Record) {
+pub(super) fn send(turn: &mut Turn<'_>, record: &Record) {
     if let Some(payment) = record.to_captured() {
         turn.emit(record.reservation.0, ReconcilePayment { payment });
     }
 }
 
 /// Ends an open finding.
-pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome, note: Option<String>) {
+pub(super) fn end(turn: &mut Turn<'_>, payment: PaymentId, outcome: FindingOutcome, note: Option<String>) {
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.outcome.is_none());
     if let Some(mut finding) = finding {
         let now = turn.now();
@@ -155,7 +161,7 @@ pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome,
 }
 
 /// Timer: resends the payment, because the reply from `reservations` is late or was lost in a rollback.
-pub(super) fn retry(turn: &mut T<'_>, payment: PaymentId) {
+pub(super) fn retry(turn: &mut Turn<'_>, payment: PaymentId) {
     let finding = turn.get(&FINDINGS, &payment);
     let finding = finding.filter(|finding| finding.outcome.is_none() && !finding.kind.needs_staff());
     let Some(_) = finding else { return };
@@ -169,20 +175,20 @@ pub(super) fn retry(turn: &mut T<'_>, payment: PaymentId) {
 }
 
 /// Timer: deletes a closed finding after its retention period.
-pub(super) fn forget(turn: &mut T<'_>, payment: PaymentId) {
+pub(super) fn forget(turn: &mut Turn<'_>, payment: PaymentId) {
     let oldest = turn.now().plus_secs(-limits::FINDING_DAYS * DAY_SECS);
     if turn.get(&FINDINGS, &payment).and_then(|finding| finding.ended_at).is_some_and(|at| at <= oldest) {
         turn.remove(&FINDINGS, &payment);
     }
 }
 
-fn schedule(turn: &mut T<'_>, payment: PaymentId) {
+fn schedule(turn: &mut Turn<'_>, payment: PaymentId) {
     turn.schedule(turn.now().plus_secs(limits::FINDING_RETRY_SECS), Timer::RetryFinding(payment));
 }
 
 /// Writes an open finding, replacing any earlier one for the payment.
 fn put(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     payment: PaymentId,
     reservation: ReservationId,
     hotel: Option<HotelId>,

@@ -9,13 +9,15 @@ use contracts::payments::{
 use domain::{Money, RefundId};
 use protocol::Timestamp;
 
-use super::{T, disputes_found, refund, save};
+use super::{disputes_found, refund, save};
+use crate::Turn;
 use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 
 /// The largest amount, in minor units. It is small enough that sums of refunds cannot overflow.
 const CAPTURED_MAX: i64 = 1_000_000_000_000_000;
 
-pub(super) fn import_payment(turn: &mut T<'_>, request: ImportPayment) {
+#[group::handler]
+fn import_payment(turn: &mut Turn<'_>, request: ImportPayment) {
     let ImportPayment { payment, reservation, paid_at, refunded, refunded_at, owed, .. } = request;
     let paid_out = PaidOut::total(&request.paid_out);
     let captured = request.payable.amount.amount;
@@ -95,7 +97,8 @@ fn disputes_of(sums: DisputeSums, paid: Money, now: Timestamp) -> (Vec<Dispute>,
 }
 
 /// Applies an outcome entered by staff as if the bank had reported it.
-pub(super) fn decide_dispute(turn: &mut T<'_>, request: &DecideDispute) -> Result<(), Refusal> {
+#[group::handler]
+fn decide_dispute(turn: &mut Turn<'_>, request: &DecideDispute) -> Result<(), Refusal> {
     let DecideDispute { payment, is_won, expect } = *request;
     let record = refund::find_for_staff(turn, payment, expect)?;
     let current = record.disputes.iter().rev().min_by_key(|dispute| dispute.state.urgency());

@@ -4,13 +4,13 @@ use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
 use domain::{Money, PaymentId};
 
-use super::{T, check, fail, finding, mismatch, pass, save, saved_card, succeed, unmatched};
-use crate::Effect;
+use super::{check, fail, finding, mismatch, pass, save, saved_card, succeed, unmatched};
 use crate::limits;
 use crate::state::{BANK, PAYMENTS, Record, Stage, TimelineEvent};
+use crate::{Effect, Turn};
 
 /// The bank has created an intent. Its id is recorded before it is confirmed.
-pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: String, mode: BankMode) {
+pub(super) fn intent_created(turn: &mut Turn<'_>, mut record: Record, intent: String, mode: BankMode) {
     let payment = record.id;
     if record.stage != Stage::Creating {
         // The payment has failed meanwhile, or a repeated effect created a second intent. It is never confirmed.
@@ -40,7 +40,7 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
 }
 
 /// The bank refused to create an intent, or cannot find the recorded one. Nothing was charged.
-pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
+pub(super) fn no_intent(turn: &mut Turn<'_>, mut record: Record, code: &str) {
     if let Some(account) = record.account.as_ref().filter(|_| code == "bank_unavailable") {
         super::account::check(turn, account);
     }
@@ -51,7 +51,7 @@ pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
 /// The intent of `record` was not confirmed, because the bank had already made this charge as `intent`, for
 /// the payment `earlier`.
 pub(super) fn charged_before(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     mut record: Record,
     earlier: PaymentId,
     intent: IntentSnapshot,
@@ -73,7 +73,7 @@ pub(super) fn charged_before(
 }
 
 /// Updates a payment from the current state of its intent.
-pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: IntentSnapshot) {
+pub(super) fn intent_retrieved(turn: &mut Turn<'_>, mut record: Record, intent: IntentSnapshot) {
     // Another intent, for example a superfluous one that was cancelled.
     if record.intent.as_ref() != Some(&intent.intent) {
         return;
@@ -137,7 +137,7 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
 
 /// Fails the payment and cancels its intent. Only an open payment's intent is cancelled: the effect reports
 /// the intent again, which would otherwise loop.
-fn fail_and_cancel(turn: &mut T<'_>, record: Record, intent: String, code: &str) {
+fn fail_and_cancel(turn: &mut Turn<'_>, record: Record, intent: String, code: &str) {
     if record.stage.is_open() {
         let payment = record.id;
         turn.effect(payment.0, &Effect::Cancel { payment, intent });
@@ -145,7 +145,7 @@ fn fail_and_cancel(turn: &mut T<'_>, record: Record, intent: String, code: &str)
     fail::fail(turn, record, code);
 }
 
-fn action_required(turn: &mut T<'_>, mut record: Record, url: String) {
+fn action_required(turn: &mut Turn<'_>, mut record: Record, url: String) {
     if record.stage.is_open() {
         let is_new = record.stage != Stage::Action;
         accepted(turn, &record);
@@ -163,7 +163,7 @@ fn action_required(turn: &mut T<'_>, mut record: Record, url: String) {
 
 /// Tells `reservations` that the bank has accepted the card, so that it extends the hold. This happens once
 /// per payment.
-fn accepted(turn: &mut T<'_>, record: &Record) {
+fn accepted(turn: &mut Turn<'_>, record: &Record) {
     let reservation = record.reservation;
     let payment = record.id;
     if record.stage == Stage::Confirming && record.cancelling.is_none() {

@@ -3,11 +3,13 @@
 use contracts::payments::{BookedAgain, FindingKind, FindingOutcome, HoldLostRooms, Payable};
 use domain::ReservationId;
 
-use super::{T, finding, refund_receipt, save, succeed};
+use super::{finding, refund_receipt, save, succeed};
+use crate::Turn;
 use crate::lost_bookings::{WithFindings, is_lost, rooms_to_hold};
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, TimelineEvent};
 
-pub(super) fn booked_again(turn: &mut T<'_>, request: BookedAgain) {
+#[group::handler]
+fn booked_again(turn: &mut Turn<'_>, request: BookedAgain) {
     let BookedAgain { lost, reservation, mut payable } = request;
     let hotel = payable.hotel;
     let mut payments = payments_of(turn, lost);
@@ -48,13 +50,13 @@ pub(super) fn booked_again(turn: &mut T<'_>, request: BookedAgain) {
 }
 
 /// Sends the rooms to hold. Called after a change of the reservation's stored payments or findings.
-pub(super) fn hold_rooms(turn: &mut T<'_>, reservation: ReservationId) {
+pub(super) fn hold_rooms(turn: &mut Turn<'_>, reservation: ReservationId) {
     if let Some(request) = rooms_to_hold(&payments_of(turn, reservation)) {
         turn.emit(reservation.0, request);
     }
 }
 
-fn payments_of(turn: &T<'_>, reservation: ReservationId) -> WithFindings {
+fn payments_of(turn: &Turn<'_>, reservation: ReservationId) -> WithFindings {
     let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
     ids.iter().filter_map(|((_, id), ())| Some((turn.get(&PAYMENTS, id)?, turn.get(&FINDINGS, id)))).collect()
 }

@@ -5,11 +5,12 @@ use contracts::payments::{Failure, IntentSnapshot, RefundReason};
 use contracts::reservations::PaymentFailed;
 use domain::{Money, RefundId};
 
-use super::{T, refund};
+use super::refund;
+use crate::Turn;
 use crate::state::{Record, Stage, TimelineEvent};
 
 /// `record` has an amount, is open or has failed, and its intent succeeded.
-pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
+pub(super) fn refund_all(turn: &mut Turn<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
     let reservation = record.reservation;
     let payment = record.id;
     let now = turn.now();

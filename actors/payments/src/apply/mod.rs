@@ -31,68 +31,15 @@ mod succeed;
 mod unmatched;
 mod void;
 
-use contracts::payments::{BankReport, BankReported, Command, RefundReason, Refusal, Reply};
+use contracts::payments::{BankReport, BankReported, RefundReason, Refusal};
 use domain::PaymentId;
-use group::Turn;
 use protocol::{Urgency, codec};
 
 use crate::state::{PAYMENTS, Record};
-use crate::{Payments, Timer};
+use crate::{Timer, Turn};
 
-type T<'a> = Turn<'a, Payments>;
-
-#[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
-pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refusal> {
-    numbering::notice_gap(turn);
-    Ok(match command {
-        Command::Pulse(request) => numbering::pulse(turn, request).into(),
-        Command::ResumeReceipts(request) => numbering::resume(turn, request).into(),
-        Command::BeginPayment(request) => begin::begin(turn, request).into(),
-        Command::RefundPayment(request) => refund::refund_payment(turn, request)?.into(),
-        Command::CheckOpenPayment(request) => begin::check_open(turn, request).into(),
-        Command::RequestRefund(request) => refund::request_refund(turn, request)?.into(),
-        Command::CheckRefund(request) => refund::check_refund(turn, request)?.into(),
-        Command::WithdrawRefunds(request) => refund::withdraw_refunds(turn, request).into(),
-        Command::VoidPayment(request) => void::void_payment(turn, request)?.into(),
-        Command::RestoreVoid(request) => void::restore_void(turn, request).into(),
-        Command::BankEvent(request) => bank_event::server_event(turn, request).into(),
-        Command::BankReported(request) => bank_reported(turn, request)?.into(),
-        Command::GuestReturned(request) => check::guest_returned(turn, &request)?.into(),
-        Command::CancelPayment(request) => cancel::cancel_payment(turn, &request)?.into(),
-        Command::ErasePayer(request) => erase::erase_payer(turn, &request).into(),
-        Command::HoldDeleted(request) => erase::hold_deleted(turn, &request).into(),
-        Command::HastenVacuum(_) => turn.hasten_vacuum().into(),
-        Command::RetryRefund(request) => refund::retry_refund(turn, &request)?.into(),
-        Command::SettleRefund(request) => refund::settle_refund(turn, request)?.into(),
-        Command::ImportPayment(request) => import::import_payment(turn, request).into(),
-        Command::StartReconciliation(_) => pass::start_reconciliation(turn).into(),
-        Command::PassAdvanced(request) => pass::pass_advanced(turn, request).into(),
-        Command::BeginPass(request) => pass::begin_pass(turn, request).into(),
-        Command::MarkReconciled(request) => pass::mark_reconciled(turn, request).into(),
-        Command::EnterIntent(request) => enter_intent::enter_intent(turn, request).into(),
-        Command::PaymentDiffers(request) => finding::payment_differs(turn, request).into(),
-        Command::PaymentMissing(request) => finding::payment_missing(turn, request).into(),
-        Command::PaymentReconciled(request) => finding::payment_reconciled(turn, request).into(),
-        Command::ResolveFinding(request) => finding::resolve_finding(turn, request)?.into(),
-        Command::BookedAgain(request) => lost_booking::booked_again(turn, request).into(),
-        Command::PaymentUnmatched(request) => unmatched::payment_unmatched(turn, request).into(),
-        Command::MailAffectedGuest(request) => finding::mail_affected_guest(turn, request)?.into(),
-        Command::SetBankMode(request) => bank_mode::set(turn, request).into(),
-        Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
-        Command::ResumeCharges(request) => pass::resume_charges(turn, request).into(),
-        Command::EnterSavedCard(request) => enter_intent::enter_saved_card(turn, request).into(),
-        Command::WriteRecoveryRecord(request) => recovery_record::write(turn, request.record).into(),
-        Command::EnterRecoveryRecord(request) => recovery_record::enter(turn, request.record).into(),
-        Command::ReportFinding(request) => finding::reported(turn, request).into(),
-        Command::SetBankAccount(request) => account::set(turn, request)?.into(),
-        Command::RemoveBankAccount(request) => account::remove(turn, request.hotel)?.into(),
-        Command::DecideDispute(request) => import::decide_dispute(turn, &request)?.into(),
-        Command::AccountEvent(request) => bank_event::account_event(turn, request).into(),
-        Command::AccountPassAdvanced(request) => account::pass_advanced(turn, request).into(),
-    })
-}
-
-fn bank_reported(turn: &mut T<'_>, request: BankReported) -> Result<(), Refusal> {
+#[group::handler]
+fn bank_reported(turn: &mut Turn<'_>, request: BankReported) -> Result<(), Refusal> {
     let record = turn.get(&PAYMENTS, &request.payment).ok_or(Refusal::NoSuchPayment)?;
     match request.report {
         BankReport::IntentCreated { intent, mode } => {
@@ -114,7 +61,7 @@ fn bank_reported(turn: &mut T<'_>, request: BankReported) -> Result<(), Refusal>
     Ok(())
 }
 
-pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
+pub(crate) fn fire(turn: &mut Turn<'_>, timer: Timer) {
     numbering::notice_gap(turn);
     match timer {
         Timer::IssueReceipts(hotel) => numbering::issue_waiting(turn, hotel),
@@ -131,7 +78,7 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
 }
 
 /// Writes a payment and publishes its changes.
-fn save(turn: &mut T<'_>, record: &Record) {
+fn save(turn: &mut Turn<'_>, record: &Record) {
     events::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
     let mut stored = record.clone();
@@ -147,7 +94,7 @@ fn save(turn: &mut T<'_>, record: &Record) {
 }
 
 /// Stores the text of the document that was just issued: the payment's last refund receipt, or else its receipt.
-fn store_text(turn: &mut T<'_>, record: &Record) {
+fn store_text(turn: &mut Turn<'_>, record: &Record) {
     let nth = record.refund_receipts.len() as u32;
     // No later erasure would find the text of an erased payment.
     if let Some(text) = crate::issued::compose(record, nth).filter(|_| !record.is_erased) {

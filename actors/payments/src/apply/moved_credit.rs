@@ -5,13 +5,13 @@ use contracts::payments::{HotelMethod, RefundReason, RefundStatus};
 use contracts::reservations::{BookingNumber, RefundChanged};
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, at_hotel, fail, refund, refund_receipt, save, succeed};
-use crate::limits;
+use super::{at_hotel, fail, refund, refund_receipt, save, succeed};
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
+use crate::{Turn, limits};
 
 /// Pays `amount` out of `source` and into the new `record`: see [`Tender::Credit`](contracts::payments::Tender::Credit).
 pub(super) fn begin(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     mut record: Record,
     amount: Money,
     (source, left): (PaymentId, i64),
@@ -45,7 +45,7 @@ pub(super) fn begin(
 }
 
 /// Withdraws the payout that a voided payment came from. Its amount is credit again, and its refund receipt is reversed.
-pub(super) fn take_back(turn: &mut T<'_>, source: PaymentId, id: RefundId) {
+pub(super) fn take_back(turn: &mut Turn<'_>, source: PaymentId, id: RefundId) {
     let now = turn.now();
     let Some(mut record) = turn.get(&PAYMENTS, &source) else { return };
     let Some(currency) = record.currency() else { return };

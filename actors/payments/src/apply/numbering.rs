@@ -8,16 +8,16 @@ use domain::HotelId;
 use group::Tree;
 use protocol::Timestamp;
 
-use super::{T, mail_key, refund_receipt, save, succeed};
+use super::{mail_key, refund_receipt, save, succeed};
 use crate::numbers::{self, LastNumber, Number};
 use crate::state::{DOUBTED_UNTIL, PAYMENTS, RAN_AT, RESUMED_RECEIPTS, Record, WAITING_RECEIPTS};
-use crate::{Effect, Timer};
+use crate::{Effect, Timer, Turn};
 
 /// The payments whose documents one turn issues.
 const PAYMENTS_MAX: usize = 25;
 
 /// Runs first in every turn.
-pub(crate) fn notice_gap(turn: &mut T<'_>) {
+pub(crate) fn notice_gap(turn: &mut Turn<'_>) {
     let now = turn.now();
     let Some(ran_at) = turn.get(&RAN_AT, &0).filter(|at| gap::is_stale(*at, now)) else { return };
     turn.put(&RAN_AT, &0, &now);
@@ -26,7 +26,8 @@ pub(crate) fn notice_gap(turn: &mut T<'_>) {
     }
 }
 
-pub(super) fn pulse(turn: &mut T<'_>, request: Pulse) {
+#[group::handler]
+fn pulse(turn: &mut Turn<'_>, request: Pulse) {
     turn.put(&RAN_AT, &0, &turn.now());
     if request.is_latest {
         end_doubt(turn);
@@ -34,7 +35,7 @@ pub(super) fn pulse(turn: &mut T<'_>, request: Pulse) {
 }
 
 /// The disk is the latest, or the group has begun a series.
-pub(crate) fn end_doubt(turn: &mut T<'_>) {
+pub(crate) fn end_doubt(turn: &mut Turn<'_>) {
     turn.remove(&DOUBTED_UNTIL, &0);
     let mut hotels: Vec<HotelId> =
         turn.first(&WAITING_RECEIPTS, usize::MAX).into_iter().map(|(key, ())| key.0).collect();
@@ -44,7 +45,8 @@ pub(crate) fn end_doubt(turn: &mut T<'_>) {
     }
 }
 
-pub(super) fn resume(turn: &mut T<'_>, request: ResumeReceipts) {
+#[group::handler]
+fn resume(turn: &mut Turn<'_>, request: ResumeReceipts) {
     let (until, series) = turn.get(&RESUMED_RECEIPTS, &request.hotel).unwrap_or_default();
     turn.put(&RESUMED_RECEIPTS, &request.hotel, &(until.max(request.until), series.max(request.series)));
     issue_waiting(turn, request.hotel);
@@ -52,7 +54,7 @@ pub(super) fn resume(turn: &mut T<'_>, request: ResumeReceipts) {
 
 /// The next number for a document of this payment. `None` if it has to wait: the payment is then marked.
 pub(super) fn next(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     last_numbers: &Tree<HotelId, LastNumber>,
     record: &mut Record,
 ) -> Option<Number> {
@@ -66,14 +68,14 @@ pub(super) fn next(
 }
 
 /// Asks `reservations` if so: it may have had no gap, or have been answered before this group noticed its own.
-fn is_held(turn: &mut T<'_>, hotel: HotelId) -> bool {
+fn is_held(turn: &mut Turn<'_>, hotel: HotelId) -> bool {
     let resumed: Timestamp = turn.get(&RESUMED_RECEIPTS, &hotel).unwrap_or_default().0;
     let Some(until) = turn.get(&DOUBTED_UNTIL, &0).filter(|until| *until > resumed) else { return false };
     turn.emit(hotel.0, AwaitNumbers { hotel, until });
     true
 }
 
-pub(super) fn issue_waiting(turn: &mut T<'_>, hotel: HotelId) {
+pub(super) fn issue_waiting(turn: &mut Turn<'_>, hotel: HotelId) {
     let waiting = turn.scan(&WAITING_RECEIPTS, &(hotel,), PAYMENTS_MAX);
     if waiting.is_empty() || is_held(turn, hotel) {
         return;

@@ -5,15 +5,16 @@
 
 use contracts::payments::{
     BeginPass, MarkReconciled, PassAdvanced, PassEnd, ReconciliationHealth, RecordEpoch, ResumeCharges,
+    StartReconciliation,
 };
 use protocol::{Timestamp, codec};
 
-use super::T;
 use crate::state::{EPOCH, Progress, RECONCILED, RECONCILIATION};
-use crate::{Effect, Timer, limits};
+use crate::{Effect, Timer, Turn, limits};
 
 /// Begins the first pass. After a rollback, it starts the next pass without waiting for the timer.
-pub(super) fn start_reconciliation(turn: &mut T<'_>) {
+#[group::handler]
+fn start_reconciliation(turn: &mut Turn<'_>, _: StartReconciliation) {
     let is_urgent = is_set_back(turn) || turn.caller().as_service() == Some("reservations");
     match turn.get(&RECONCILIATION, &0) {
         None => {
@@ -26,7 +27,8 @@ pub(super) fn start_reconciliation(turn: &mut T<'_>) {
 }
 
 /// Records the effect's progress, or that no pass was due, and schedules the next effect.
-pub(super) fn pass_advanced(turn: &mut T<'_>, request: PassAdvanced) {
+#[group::handler]
+fn pass_advanced(turn: &mut Turn<'_>, request: PassAdvanced) {
     let PassAdvanced { pass, pause_secs, end } = request;
     let now = turn.now();
     let before = turn.get(&RECONCILIATION, &0).map(|progress| progress.health).unwrap_or_default();
@@ -48,7 +50,7 @@ pub(super) fn pass_advanced(turn: &mut T<'_>, request: PassAdvanced) {
 }
 
 /// A timer: the next page is due.
-pub(super) fn reconcile(turn: &mut T<'_>) {
+pub(super) fn reconcile(turn: &mut Turn<'_>) {
     let is_due = |progress: &Progress| progress.due.is_some_and(|due| due <= turn.now());
     if let Some(progress) = turn.get(&RECONCILIATION, &0).filter(is_due) {
         advance(turn, progress);
@@ -56,36 +58,40 @@ pub(super) fn reconcile(turn: &mut T<'_>) {
 }
 
 /// Whether this shard may lack charges that the bank has made.
-pub(super) fn is_set_back(turn: &T<'_>) -> bool {
+pub(super) fn is_set_back(turn: &Turn<'_>) -> bool {
     turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
 }
 
-pub(super) fn begin_pass(turn: &mut T<'_>, request: BeginPass) {
+#[group::handler]
+fn begin_pass(turn: &mut Turn<'_>, request: BeginPass) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.begin(request.from, request.until, turn.now(), turn.generation());
     turn.put(&RECONCILED, &0, &compared);
     super::account::begin_passes(turn, request);
 }
 
-pub(super) fn resume_charges(turn: &mut T<'_>, request: ResumeCharges) {
+#[group::handler]
+fn resume_charges(turn: &mut Turn<'_>, request: ResumeCharges) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.catch_up(request.until);
     turn.put(&RECONCILED, &0, &compared);
 }
 
-pub(super) fn mark_reconciled(turn: &mut T<'_>, request: MarkReconciled) {
+#[group::handler]
+fn mark_reconciled(turn: &mut Turn<'_>, request: MarkReconciled) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.complete(request.until);
     turn.put(&RECONCILED, &0, &compared);
 }
 
-pub(super) fn record_epoch(turn: &mut T<'_>, request: RecordEpoch) -> Option<Timestamp> {
+#[group::handler]
+fn record_epoch(turn: &mut Turn<'_>, request: RecordEpoch) -> Option<Timestamp> {
     let epoch = request.epoch.max(turn.get(&EPOCH, &0).unwrap_or_default());
     turn.put(&EPOCH, &0, &epoch);
     Some(epoch)
 }
 
-fn advance(turn: &mut T<'_>, progress: Progress) {
+fn advance(turn: &mut Turn<'_>, progress: Progress) {
     let pass = progress.pass.clone();
     turn.put(&RECONCILIATION, &0, &Progress { due: None, ..progress });
     turn.effect(codec::hash128(&[b"reconciliation"]), &Effect::Reconcile { pass });

@@ -1,16 +1,20 @@
 //! Writes recovery records at the bank for `reservations`, and sends back recovery records that
 //! `reservations` has lost.
 
-use contracts::payments::{CapturedPayment, FindingKind, FindingOutcome, RecoveryRecord, RecoveryRecordKind};
+use contracts::payments::{
+    CapturedPayment, EnterRecoveryRecord, FindingKind, FindingOutcome, RecoveryRecordKind,
+    WriteRecoveryRecord,
+};
 use contracts::reservations::{ReconcilePayment, ReconcileRecoveryRecord};
 use protocol::codec;
 
-use super::{T, bank_mode, finding, lost_booking};
-use crate::Effect;
+use super::{bank_mode, finding, lost_booking};
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS};
+use crate::{Effect, Turn};
 
 /// Writes a recovery record at the bank, even if this group has lost the payment.
-pub(super) fn write(turn: &mut T<'_>, record: RecoveryRecord) {
+#[group::handler]
+fn write(turn: &mut Turn<'_>, WriteRecoveryRecord { record, .. }: WriteRecoveryRecord) {
     let payment = turn.get(&PAYMENTS, &record.payment);
     if !payment.is_some_and(|payment| payment.is_imported || bank_mode::is_of_earlier_test(turn, &payment)) {
         turn.effect(
@@ -20,7 +24,8 @@ pub(super) fn write(turn: &mut T<'_>, record: RecoveryRecord) {
     }
 }
 
-pub(super) fn enter(turn: &mut T<'_>, record: RecoveryRecord) {
+#[group::handler]
+fn enter(turn: &mut Turn<'_>, EnterRecoveryRecord { record, .. }: EnterRecoveryRecord) {
     let reservation = record.reservation;
     if !matches!(record.kind, RecoveryRecordKind::Changed { .. })
         && let Some(mut payment) = turn.get(&PAYMENTS, &record.payment)

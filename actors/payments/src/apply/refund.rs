@@ -10,16 +10,17 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, at_hotel, bank_mode, refund_key, refund_receipt, require_version, save, within_bounds};
+use super::{at_hotel, bank_mode, refund_key, refund_receipt, require_version, save, within_bounds};
 use crate::state::{OF_RESERVATION, PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
-use crate::{Effect, access, limits};
+use crate::{Effect, Turn, access, limits};
 
 /// Refunds enough for the guest to have received `amount` in total. Succeeded and pending refunds count
 /// towards it, and the new refund replaces those that have failed.
 ///
 /// For example, 200 was captured, 30 has been refunded, and a refund of 50 has failed. An `amount` of 150
 /// creates a refund of 120. An `amount` of 60 creates one of 30: the guest has used up the other 20.
-pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
+#[group::handler]
+fn refund_payment(turn: &mut Turn<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
     let RefundPayment { payment, reservation, amount, reason } = request;
     // This group has lost the payment. Once reconciliation has restored it, `reservations` requests the
     // amount still due.
@@ -56,7 +57,8 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
 }
 
 /// Takes the failed refunds of a payment off the list for staff.
-pub(super) fn withdraw_refunds(turn: &mut T<'_>, request: WithdrawRefunds) {
+#[group::handler]
+fn withdraw_refunds(turn: &mut Turn<'_>, request: WithdrawRefunds) {
     let WithdrawRefunds { payment, reservation } = request;
     let found = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
     let Some(mut record) = found else { return };
@@ -72,7 +74,8 @@ pub(super) fn withdraw_refunds(turn: &mut T<'_>, request: WithdrawRefunds) {
     turn.emit(reservation.0, changed(&record, id, Money::zero(currency), RefundStatus::Failed));
 }
 
-pub(super) fn check_refund(turn: &T<'_>, request: CheckRefund) -> Result<Refundable, Refusal> {
+#[group::handler]
+fn check_refund(turn: &Turn<'_>, request: CheckRefund) -> Result<Refundable, Refusal> {
     let (record, _) = refundable(turn, request)?;
     Ok(Refundable {
         reservation: record.reservation,
@@ -84,7 +87,7 @@ pub(super) fn check_refund(turn: &T<'_>, request: CheckRefund) -> Result<Refunda
 }
 
 /// See [`Refundable::others`].
-fn others_left(turn: &T<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
+fn others_left(turn: &Turn<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
     let all = turn.scan(&OF_RESERVATION, &record.reservation, usize::MAX);
     let all = all.into_iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, &id));
     let others = all.filter(|other| other.id != record.id && other.is_booked());
@@ -92,14 +95,15 @@ fn others_left(turn: &T<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
 }
 
 /// Refuses a refund if another one may have used up the credit that it was `checked` against.
-fn check_unchanged(turn: &T<'_>, record: &Record, checked: Option<&Refundable>) -> Result<(), Refusal> {
+fn check_unchanged(turn: &Turn<'_>, record: &Record, checked: Option<&Refundable>) -> Result<(), Refusal> {
     let has_changed =
         |seen: &Refundable| seen.left != record.left() || seen.others != others_left(turn, record);
     if checked.is_some_and(has_changed) { Err(Refusal::Changed) } else { Ok(()) }
 }
 
 /// From staff of the hotel or an administrator.
-pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
+#[group::handler]
+fn request_refund(turn: &mut Turn<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
     let RequestRefund { payment, amount, reason, method, expect } = request;
     let version = expect.as_ref().map(|seen| seen.version);
     let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect: version })?;
@@ -125,7 +129,7 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
 }
 
 /// The payment and the amount of a refund that staff may make.
-fn refundable(turn: &T<'_>, request: CheckRefund) -> Result<(Record, Money), Refusal> {
+fn refundable(turn: &Turn<'_>, request: CheckRefund) -> Result<(Record, Money), Refusal> {
     let CheckRefund { payment, amount, method, expect } = request;
     let record = find_for_staff(turn, payment, expect)?;
     check_undisputed(&record)?;
@@ -151,7 +155,8 @@ fn refundable(turn: &T<'_>, request: CheckRefund) -> Result<(Record, Money), Ref
 }
 
 /// Retries a failed refund for staff.
-pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<RefundId, Refusal> {
+#[group::handler]
+fn retry_refund(turn: &mut Turn<'_>, request: &RetryRefund) -> Result<RefundId, Refusal> {
     let RetryRefund { payment, refund, expect, ref checked } = *request;
     let mut record = find_for_staff(turn, payment, expect)?;
     let left = record.left();
@@ -193,7 +198,8 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
 }
 
 /// Records that staff paid the guest in another way.
-pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
+#[group::handler]
+fn settle_refund(turn: &mut Turn<'_>, request: SettleRefund) -> Result<(), Refusal> {
     let SettleRefund { payment, refund, note, method, expect, checked } = request;
     let mut record = find_for_staff(turn, payment, expect)?;
     let left = record.left();
@@ -235,7 +241,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
 }
 
 /// [`start`]s a refund of `minor` units, and reports it.
-pub(super) fn begin(turn: &mut T<'_>, record: Record, id: RefundId, minor: i64, reason: RefundReason) {
+pub(super) fn begin(turn: &mut Turn<'_>, record: Record, id: RefundId, minor: i64, reason: RefundReason) {
     let Some(currency) = record.currency() else { return };
     let changed = start(turn, record, id, Money::new(minor, currency), reason);
     turn.emit(changed.reservation.0, changed);
@@ -244,7 +250,7 @@ pub(super) fn begin(turn: &mut T<'_>, record: Record, id: RefundId, minor: i64, 
 /// Records a refund and creates it at the bank, if that has the payment. `amount` does not exceed the refundable amount. The caller emits
 /// the report.
 pub(super) fn start(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     mut record: Record,
     id: RefundId,
     amount: Money,
@@ -263,7 +269,7 @@ pub(super) fn start(
 }
 
 /// Queues an effect that creates the refund at the bank, unless it exists, and reports its status.
-pub(super) fn request_at_bank(turn: &mut T<'_>, record: &Record, id: RefundId) {
+pub(super) fn request_at_bank(turn: &mut Turn<'_>, record: &Record, id: RefundId) {
     let refund = record.refunds.iter().find(|refund| refund.id == id);
     let (Some(refund), Some(intent), Some(currency)) = (refund, record.intent.clone(), record.currency())
     else {
@@ -279,7 +285,7 @@ pub(super) fn request_at_bank(turn: &mut T<'_>, record: &Record, id: RefundId) {
 }
 
 /// The caller, for [`RefundChanged::by`]. Services and timers pay nothing out.
-pub(super) fn cashier(turn: &T<'_>) -> Option<String> {
+pub(super) fn cashier(turn: &Turn<'_>) -> Option<String> {
     let subject = turn.caller().effective_subject();
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
@@ -306,7 +312,7 @@ pub(super) fn changed(
 }
 
 pub(super) fn find_for_staff(
-    turn: &T<'_>,
+    turn: &Turn<'_>,
     payment: PaymentId,
     expect: Option<u64>,
 ) -> Result<Record, Refusal> {

@@ -7,12 +7,13 @@
 use contracts::payments::RefundStatus;
 use domain::RefundId;
 
-use super::{T, numbering, store_text};
+use super::{numbering, store_text};
+use crate::Turn;
 use crate::state::{LAST_REFUND_RECEIPT, Record, RefundReceiptRow};
 
 /// Issues the refund receipt that the status of this refund requires, if it is missing. Called after each change of a status, before
 /// the payment is saved.
-pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) {
+pub(super) fn issue_if_due(turn: &mut Turn<'_>, record: &mut Record, id: RefundId) {
     // A mismatched capture has no receipt to credit.
     if record.receipt.is_none() {
         return;

@@ -4,14 +4,14 @@
 use contracts::payments::{RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
 
-use super::{T, mail_key, refund, refund_receipt, save};
-use crate::limits;
+use super::{mail_key, refund, refund_receipt, save};
 use crate::state::{PAYMENTS, Record, TimelineEvent};
 use crate::{Effect, Timer};
+use crate::{Turn, limits};
 
 const DAY_SECS: i64 = 24 * 3600;
 
-pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId, status: RefundStatus) {
+pub(super) fn refund_reported(turn: &mut Turn<'_>, mut record: Record, id: RefundId, status: RefundStatus) {
     let payment = record.id;
     let now = turn.now();
     let Some(currency) = record.currency() else { return };
@@ -61,7 +61,7 @@ pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId
 }
 
 /// Timer: polls a refund that is pending, or that succeeded a few days ago.
-pub(super) fn recheck(turn: &mut T<'_>, payment: PaymentId, id: RefundId) {
+pub(super) fn recheck(turn: &mut Turn<'_>, payment: PaymentId, id: RefundId) {
     let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
     let wanted = |status| matches!(status, RefundStatus::Pending | RefundStatus::Succeeded);
     if record.refunds.iter().any(|row| row.id == id && wanted(row.status) && row.settled_otherwise.is_none())

@@ -5,13 +5,14 @@ use contracts::payments::{FoundRefund, RefundReason, RefundStatus};
 use contracts::reservations::RefundChanged;
 use domain::{Money, RefundId};
 
-use super::{T, refund, refund_reported, save};
+use super::{refund, refund_reported, save};
+use crate::Turn;
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 
 /// `instead_of` is a refund that was requested before these were known. The part of it that they cover is not
 /// refunded again.
 pub(super) fn refunds_found(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     mut record: Record,
     mut refunds: Vec<FoundRefund>,
     instead_of: Option<RefundId>,
@@ -90,7 +91,7 @@ fn fit(record: &Record, refunds: &[FoundRefund]) -> bool {
 /// For example, a cancellation asks for 150, and 100 was already refunded in the dashboard. The refund of 150
 /// is withdrawn, and the remainder is 50.
 fn replace(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     record: &mut Record,
     id: RefundId,
     refunds: &[FoundRefund],

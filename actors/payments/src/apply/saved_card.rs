@@ -3,12 +3,13 @@
 use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
 use domain::PaymentId;
 
-use super::{T, fail, pass, save, unmatched};
+use super::{fail, pass, save, unmatched};
+use crate::Turn;
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// Reports a successful payment's card to `reservations`, if saving it was requested and the bank has done
 /// so.
-pub(super) fn report(turn: &mut T<'_>, record: &mut Record, ends_payment: bool) {
+pub(super) fn report(turn: &mut Turn<'_>, record: &mut Record, ends_payment: bool) {
     let Some(card) = record.card.as_ref().filter(|_| record.saves_card()) else { return };
     let label = record.method.clone().unwrap_or_else(|| "Card".to_owned());
     let card = SavedCard { payment: record.id, label, fingerprint: card.fingerprint };
@@ -18,7 +19,7 @@ pub(super) fn report(turn: &mut T<'_>, record: &mut Record, ends_payment: bool) 
 
 /// Completes a zero-amount payment whose SetupIntent has succeeded. If the payment has already failed, the
 /// card is not used.
-pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
+pub(super) fn set_up(turn: &mut Turn<'_>, mut record: Record) {
     if !record.stage.is_open() || record.card.is_none() {
         return fail::fail(turn, record, "bank_refused");
     }
@@ -30,7 +31,7 @@ pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
 }
 
 /// Abandons a charge that might duplicate a lost one. `reservations` requests it again if it is still due.
-pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
+pub(super) fn postpone(turn: &mut Turn<'_>, record: Record) {
     let reservation = record.reservation;
     let payment = record.id;
     // Sent first, so that the failure event finds no charge in progress.
@@ -39,7 +40,7 @@ pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
 }
 
 /// Gives a guest's payment the card and the account of the payment `card`. Returns whether that card can be charged now.
-pub(super) fn choose(turn: &T<'_>, record: &mut Record, card: PaymentId) -> bool {
+pub(super) fn choose(turn: &Turn<'_>, record: &mut Record, card: PaymentId) -> bool {
     let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == record.reservation);
     let saved = saved.filter(|saved| !pass::is_set_back(turn) && !super::account::is_unread(turn, saved));
     let Some(Record { card: Some(card), account, .. }) = saved else { return false };
@@ -54,7 +55,7 @@ pub(super) fn choose(turn: &T<'_>, record: &mut Record, card: PaymentId) -> bool
 /// If the charge cannot be made now, this notifies `reservations` and returns `None`. A late request is
 /// postponed, because `reservations` has to check again that the amount is still due.
 pub(super) fn charge(
-    turn: &mut T<'_>,
+    turn: &mut Turn<'_>,
     new: Record,
     card: PaymentId,
     key: u32,

@@ -4,12 +4,12 @@ use contracts::payments::RefundReason;
 use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
-use super::{T, mail_key, numbering, refund, save, saved_card, store_text};
-use crate::Effect;
+use super::{mail_key, numbering, refund, save, saved_card, store_text};
 use crate::state::{LAST_RECEIPT, OPEN, Record, Stage, TimelineEvent};
+use crate::{Effect, Turn};
 
 /// `record` has its amount. It is open, or has failed although its intent succeeded later.
-pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
+pub(super) fn succeed(turn: &mut Turn<'_>, mut record: Record, amount: Money) {
     let reservation = record.reservation;
     let payment = record.id;
     let now = turn.now();
@@ -41,7 +41,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
 }
 
 /// Records a payment's success and queues the receipt email. The caller saves the record.
-pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
+pub(super) fn issue_receipt(turn: &mut Turn<'_>, record: &mut Record, amount: Money) {
     if record.hotel().is_none() {
         return;
     }
@@ -56,7 +56,7 @@ pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money
 }
 
 /// Issues the receipt of a successful payment, unless its number has to wait.
-pub(super) fn number_receipt(turn: &mut T<'_>, record: &mut Record) {
+pub(super) fn number_receipt(turn: &mut Turn<'_>, record: &mut Record) {
     let payment = record.id;
     record.receipt = numbering::next(turn, &LAST_RECEIPT, record);
     let Some(number) = record.receipt else { return };

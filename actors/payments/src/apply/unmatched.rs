@@ -5,11 +5,13 @@ use contracts::payments::{FindingKind, FindingOutcome, IntentSnapshot, PaymentUn
 use contracts::reservations::PaymentFailed;
 use domain::{Currency, Money, ReservationId};
 
-use super::{T, finding, lost_booking, save};
+use super::{finding, lost_booking, save};
+use crate::Turn;
 use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// From reservations.
-pub(super) fn payment_unmatched(turn: &mut T<'_>, request: PaymentUnmatched) {
+#[group::handler]
+fn payment_unmatched(turn: &mut Turn<'_>, request: PaymentUnmatched) {
     // Only once per payment, because staff may have resolved the finding since.
     if let Some(record) =
         turn.get(&PAYMENTS, &request.payment).filter(|record| record.to_captured().is_some())
@@ -19,7 +21,7 @@ pub(super) fn payment_unmatched(turn: &mut T<'_>, request: PaymentUnmatched) {
 }
 
 /// The intent of `record` succeeded, and no reservation expects its amount. Without the details of a stay there is no receipt.
-pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnapshot) {
+pub(super) fn captured(turn: &mut Turn<'_>, mut record: Record, intent: &IntentSnapshot) {
     let Some(currency) = intent.currency.parse::<Currency>().ok().filter(|_| intent.received > 0) else {
         return save(turn, &record);
     };
@@ -38,7 +40,7 @@ pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnap
 
 /// Whether the guest has made a payment that the reservation does not include. Charging the saved card could
 /// then collect the amount twice.
-pub(super) fn has_money(turn: &T<'_>, reservation: ReservationId) -> bool {
+pub(super) fn has_money(turn: &Turn<'_>, reservation: ReservationId) -> bool {
     let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
     let mut records = ids.iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, id));
     records.any(|record| record.unmatched && record.left() > 0)
@@ -46,7 +48,7 @@ pub(super) fn has_money(turn: &T<'_>, reservation: ReservationId) -> bool {
 
 /// Closes the finding of an unmatched payment once refunds cover all of it. A failed refund is listed for
 /// staff separately.
-pub(super) fn end_if_refunded(turn: &mut T<'_>, record: &Record) {
+pub(super) fn end_if_refunded(turn: &mut Turn<'_>, record: &Record) {
     if record.unmatched
         && record.left() <= record.unresolved()
         && turn.get(&FINDINGS, &record.id).is_some_and(|finding| finding.kind == FindingKind::BookingLost)
@@ -55,7 +57,7 @@ pub(super) fn end_if_refunded(turn: &mut T<'_>, record: &Record) {
     }
 }
 
-fn leave_to_staff(turn: &mut T<'_>, mut record: Record) {
+fn leave_to_staff(turn: &mut Turn<'_>, mut record: Record) {
     let Some(amount) = record.captured_amount() else { return };
     record.unmatched = true;
     record.record(turn.now(), TimelineEvent::BookingLost { amount });

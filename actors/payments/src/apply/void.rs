@@ -5,11 +5,12 @@ use contracts::payments::{BankMode, HotelMethod, InvalidField, Refusal, RestoreV
 use contracts::reservations::{PaymentVoided, RecordPayment, ReplacingPayment};
 use domain::text::is_blank;
 
-use super::{T, moved_credit, refund, save};
-use crate::limits;
+use super::{moved_credit, refund, save};
 use crate::state::{OF_RESERVATION, PAYMENTS, Record, TimelineEvent};
+use crate::{Turn, limits};
 
-pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(), Refusal> {
+#[group::handler]
+fn void_payment(turn: &mut Turn<'_>, request: VoidPayment) -> Result<(), Refusal> {
     let VoidPayment { payment, reason, replace_with, expect } = request;
     let record = refund::find_for_staff(turn, payment, expect)?;
     if is_blank(&reason) || reason.chars().count() > limits::REASON_CHARS_MAX {
@@ -62,7 +63,8 @@ pub(super) fn void_payment(turn: &mut T<'_>, request: VoidPayment) -> Result<(),
 }
 
 /// The folio still has the reason and the author.
-pub(super) fn restore_void(turn: &mut T<'_>, request: RestoreVoid) {
+#[group::handler]
+fn restore_void(turn: &mut Turn<'_>, request: RestoreVoid) {
     if let Some(record) = turn.get(&PAYMENTS, &request.payment).filter(is_voidable) {
         mark(turn, record, String::new());
     }
@@ -75,7 +77,7 @@ fn is_voidable(record: &Record) -> bool {
     record.hotel_method.is_some() && record.is_booked() && is_untouched && !is_half
 }
 
-fn mark(turn: &mut T<'_>, mut record: Record, reason: String) {
+fn mark(turn: &mut Turn<'_>, mut record: Record, reason: String) {
     record.void_reason = Some(reason);
     record.record(turn.now(), TimelineEvent::Voided);
     save(turn, &record);

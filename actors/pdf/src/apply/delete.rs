@@ -1,14 +1,14 @@
 //! Deletes a stored template; a built-in template that it overrides is restored.
 
 use contracts::pdf::{DeleteTemplate, DeletedTemplate, Refusal};
-use group::Turn;
 
 use super::unchanged;
-use crate::Pdf;
+use crate::Turn;
 use crate::state::{SOURCES, TEMPLATES};
 
-pub(crate) fn delete(
-    turn: &mut Turn<'_, Pdf>,
+#[group::handler]
+fn delete(
+    turn: &mut Turn<'_>,
     DeleteTemplate { name, expected_version }: &DeleteTemplate,
 ) -> Result<DeletedTemplate, Refusal> {
     let kept = turn.get(&TEMPLATES, name);

@@ -3,9 +3,6 @@
 mod delete;
 mod put;
 
-pub(crate) use delete::delete;
-pub(crate) use put::put;
-
 use contracts::pdf::Refusal;
 
 use crate::state::Kept;

@@ -2,14 +2,14 @@
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::pdf::{Excess, PutTemplate, Refusal, SOURCE_BYTES_MAX, StoredTemplate, TEMPLATES_MAX};
-use group::Turn;
 
 use super::unchanged;
-use crate::Pdf;
+use crate::Turn;
 use crate::state::{Kept, LAST_VERSION, SOURCES, TEMPLATES, is_name, summary};
 
-pub(crate) fn put(
-    turn: &mut Turn<'_, Pdf>,
+#[group::handler]
+fn put(
+    turn: &mut Turn<'_>,
     PutTemplate { name, source, expected_version }: PutTemplate,
 ) -> Result<StoredTemplate, Refusal> {
     if !is_name(&name) {

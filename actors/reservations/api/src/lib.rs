@@ -230,6 +230,18 @@ impl Shared {
         self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
     }
 
+    async fn preview<M>(&self, call: &Call, command: M) -> Result<M::Reply, ApiError>
+    where
+        M: Variant<Contract = contracts::reservations::Reservations>,
+    {
+        Ok(self
+            .client
+            .preview(call, command)
+            .await
+            .map_err(|failure| edge::api_error(failure, problem))?
+            .reply)
+    }
+
     async fn list_for_staff<M>(&self, call: &Call, request: M) -> Result<group::Partial<M::Reply>, ApiError>
     where
         M: Variant<Contract = contracts::reservations::Reservations>,

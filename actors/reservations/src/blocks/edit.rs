@@ -8,7 +8,6 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{BlockId, Date, Hotel, HotelId, ReservationId, RoomTypeId, StayDates};
-use group::Turn;
 use protocol::{Timestamp, Urgency};
 
 use crate::clock::{self, HotelClock};
@@ -16,7 +15,7 @@ use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, COMPANIES, HOTELS, Timer};
-use crate::{Reservations, access, chart_changes, companies, events, zone};
+use crate::{Turn, access, chart_changes, companies, events, zone};
 
 /// The characters of a block code, without easily confused ones.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -26,7 +25,7 @@ const CODE_CHARS: u32 = 10;
 /// nights or imports.
 const TAKEN_MAX: u32 = 1_000_000;
 
-pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Result<Block, Refusal> {
+pub(crate) fn put(turn: &mut Turn<'_>, request: PutBlock) -> Result<Block, Refusal> {
     let PutBlock { hotel, block, expect, mut details, new_company } = request;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let before = block.map(|block| find(turn, hotel, block, expect)).transpose()?;
@@ -85,7 +84,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
 /// Imports a block from another server. Its id must be new here. Its pick-ups are imported afterwards, and
 /// take their rooms from it again. `server_date` is the business date by the server's clock.
 pub(crate) fn import(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     block: Block,
     server_date: Date,
@@ -112,7 +111,7 @@ pub(crate) fn import(
 }
 
 /// Prevents the calendar's counters from overflowing.
-fn check_taken(turn: &Turn<'_, Reservations>, hotel: &Hotel, block: &Block) -> Result<(), Refusal> {
+fn check_taken(turn: &Turn<'_>, hotel: &Hotel, block: &Block) -> Result<(), Refusal> {
     let is_full = |&(room_type, night): &(RoomTypeId, Date)| {
         Calendar::of_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
     };
@@ -128,16 +127,13 @@ fn name_of(hotel: &Hotel, id: RoomTypeId) -> String {
     found.map_or_else(|| id.to_string(), |room_type| room_type.name.clone())
 }
 
-pub(crate) fn release(turn: &mut Turn<'_, Reservations>, request: &ReleaseBlock) -> Result<Block, Refusal> {
-    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
+#[group::handler]
+fn release(turn: &mut Turn<'_>, request: &ReleaseBlock) -> Result<Block, Refusal> {
     let block = find(turn, request.hotel, request.block, request.expect)?;
     Ok(if block.is_open() { end(turn, &block) } else { block })
 }
 
-pub(crate) fn replace_link(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReplaceBlockLink,
-) -> Result<Block, Refusal> {
+pub(crate) fn replace_link(turn: &mut Turn<'_>, request: &ReplaceBlockLink) -> Result<Block, Refusal> {
     access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
     let before = find(turn, request.hotel, request.block, request.expect)?;
     // No writes above this line, no refusals below it.
@@ -146,7 +142,7 @@ pub(crate) fn replace_link(
     Ok(save(turn, Some(&before), block, EventType::BlockUpdated, now))
 }
 
-fn new_code(turn: &mut Turn<'_, Reservations>) -> String {
+fn new_code(turn: &mut Turn<'_>) -> String {
     let random = turn.fresh_random();
     let mut code = BLOCK_CODE_PREFIX.to_owned();
     code.extend((0..CODE_CHARS).map(|place| char::from(ALPHABET[(random >> (5 * place)) as usize % 32])));
@@ -154,7 +150,7 @@ fn new_code(turn: &mut Turn<'_, Reservations>) -> String {
 }
 
 /// Releases a block when its cut-off timer fires.
-pub(crate) fn cut_off(turn: &mut Turn<'_, Reservations>, id: BlockId) {
+pub(crate) fn cut_off(turn: &mut Turn<'_>, id: BlockId) {
     let Some(block) = turn.get(&BLOCKS, &id) else { return };
     // A cancelled block is released too. Otherwise it would keep its rooms for ever if it became definite
     // again.
@@ -164,7 +160,7 @@ pub(crate) fn cut_off(turn: &mut Turn<'_, Reservations>, id: BlockId) {
 }
 
 /// Reschedules a hotel's cut-offs on its new test clock. `today` is the hotel's date.
-pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, today: Date) {
+pub(crate) fn schedule_all(turn: &mut Turn<'_>, hotel: HotelId, today: Date) {
     let first = (hotel, today.plus_days(-1), BlockId(0));
     for ((.., id), _) in turn.scan_after(&BLOCKS_BY_END, &(hotel,), &first, usize::MAX) {
         if let Some(block) = turn.get(&BLOCKS, &id).filter(|block| block.released_at.is_none()) {
@@ -173,29 +169,19 @@ pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to
     }
 }
 
-fn schedule(turn: &mut Turn<'_, Reservations>, block: &Block) {
+fn schedule(turn: &mut Turn<'_>, block: &Block) {
     // The id only distinguishes timers with the same time.
     let clock = HotelClock::of(turn, block.hotel);
     let key = ReservationId(block.id.0);
     clock.schedule(turn, block.cut_off_at, key, Timer::CutOffBlock(block.id));
 }
 
-fn find(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    id: BlockId,
-    expect: Option<u32>,
-) -> Result<Block, Refusal> {
+fn find(turn: &Turn<'_>, hotel: HotelId, id: BlockId, expect: Option<u32>) -> Result<Block, Refusal> {
     let block = turn.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)?;
     access::require_version(block.version, expect).map(|()| block)
 }
 
-fn new_block(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: &Hotel,
-    details: BlockDetails,
-    now: Timestamp,
-) -> Block {
+fn new_block(turn: &mut Turn<'_>, hotel: &Hotel, details: BlockDetails, now: Timestamp) -> Block {
     let code = new_code(turn);
     Block {
         id: BlockId(turn.fresh_id(hotel.id.slot())),
@@ -215,7 +201,7 @@ fn new_block(
 /// Validates the organiser, and stores which charges it pays, so that later edits to the company do not
 /// affect the block.
 fn complete_organiser(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     details: &mut BlockDetails,
     old: Option<&BlockDetails>,
@@ -298,7 +284,7 @@ fn keep_pick_up(hotel: &Hotel, before: &Block, after: &Block) -> Result<(), Refu
 }
 
 /// Puts the remaining rooms back on sale.
-fn end(turn: &mut Turn<'_, Reservations>, before: &Block) -> Block {
+fn end(turn: &mut Turn<'_>, before: &Block) -> Block {
     let now = clock::now(turn, before.hotel);
     let block = Block { version: before.version + 1, released_at: Some(now), ..before.clone() };
     save(turn, Some(before), block, EventType::BlockReleased, now)
@@ -306,7 +292,7 @@ fn end(turn: &mut Turn<'_, Reservations>, before: &Block) -> Block {
 
 /// Writes and publishes a block, with its rooms in the calendar. `now` is the time at the hotel.
 fn save(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Block>,
     mut block: Block,
     kind: EventType,

@@ -8,12 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{InvalidField, Refusal, Reservation, RoomNights};
 use domain::{BlockId, Date, ReservationId};
-use group::Turn;
 
 use crate::indexes::BY_BLOCK_GUEST;
 use crate::inventory::room_nights;
 use crate::state::{BLOCKS, RESERVATIONS, short_hash};
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 /// The hashes by which two pick-ups have the same guest: of the present and the confirmed mailbox, and of the account or browser.
 /// A partner books for many guests, so it has none of its own.
@@ -31,7 +30,7 @@ pub(crate) fn keys(found: &Reservation) -> Vec<(BlockId, u64, ReservationId)> {
 }
 
 /// Refuses a hold that is new, or has a new address.
-pub(crate) fn check_hold(turn: &Turn<'_, Reservations>, hold: &Reservation) -> Result<(), Refusal> {
+pub(crate) fn check_hold(turn: &Turn<'_>, hold: &Reservation) -> Result<(), Refusal> {
     if hold.origin.block.is_none() {
         return Ok(());
     }
@@ -40,7 +39,7 @@ pub(crate) fn check_hold(turn: &Turn<'_, Reservations>, hold: &Reservation) -> R
 
 /// Refuses to replace a pick-up's rooms `before` by `after`, if that takes its guest beyond the limit on some night.
 pub(super) fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     before: &RoomNights,
     after: &RoomNights,

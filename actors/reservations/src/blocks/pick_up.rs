@@ -8,14 +8,13 @@ use contracts::reservations::{
     BLOCK_CODE_PREFIX, Block, BlockStatus, InvalidField, Owner, Quote, Refusal, Reservation,
 };
 use domain::Date;
-use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use super::guest_limit;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::state::BLOCKS;
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 /// Refuses new bookings on a closed block. Staff can still book at its rates after its release, and while its link is closed.
 pub(crate) fn require_open(block: &Block, is_staff: bool) -> Result<(), Refusal> {
@@ -44,13 +43,13 @@ pub(crate) fn may_grow(block: &Block, reservation: &Reservation) -> bool {
 }
 
 /// Whether a quote is from a block that has its room type on at least one of its nights.
-pub(crate) fn has_rooms(turn: &Turn<'_, Reservations>, quote: &Quote) -> bool {
+pub(crate) fn has_rooms(turn: &Turn<'_>, quote: &Quote) -> bool {
     let block = quote.block.and_then(|block| turn.get(&BLOCKS, &block));
     block.is_some_and(|block| block.has_rooms(quote.room_type, quote.stay))
 }
 
 /// Refuses a guest's offer that was made with a code that has been replaced since.
-pub(crate) fn check_code(turn: &Turn<'_, Reservations>, quote: &Quote) -> Result<(), Refusal> {
+pub(crate) fn check_code(turn: &Turn<'_>, quote: &Quote) -> Result<(), Refusal> {
     let limited = quote.block.filter(|_| !access::is_desk(turn.caller(), quote.hotel));
     let Some(block) = limited.and_then(|block| turn.get(&BLOCKS, &block)) else { return Ok(()) };
     let mut codes = quote.parts().iter().chain([quote]).filter_map(|part| part.promo_code.as_deref());
@@ -62,7 +61,7 @@ pub(crate) fn check_code(turn: &Turn<'_, Reservations>, quote: &Quote) -> Result
 
 /// Refuses a new hold if its block cannot supply the rooms from the night `first` on. With `is_overridden`, closed nights are ignored.
 pub(crate) fn check_hold(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hold: &Reservation,
     first: Date,
     is_overridden: bool,
@@ -82,7 +81,7 @@ pub(crate) fn check_hold(
 }
 
 /// Takes the rooms for a new hold from its block.
-pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
+pub(crate) fn hold(turn: &mut Turn<'_>, hold: &Reservation, now: Timestamp) {
     if hold.origin.block.is_some() {
         room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
     }
@@ -91,7 +90,7 @@ pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: T
 /// Refuses a change to `quote` if the rooms `before` cannot be exchanged for `after`. Applies to all
 /// reservations, with or without a block.
 pub(crate) fn check_change(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     quote: &Quote,
     (before, after): (&Rooms, &Rooms),
@@ -116,7 +115,7 @@ pub(crate) fn check_change(
 
 /// Refuses rooms beyond the block if the pick-up may not take them from general inventory.
 fn check_beyond(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     before: &Rooms,
     after: &Rooms,
@@ -141,6 +140,6 @@ fn check_beyond(
     Ok(())
 }
 
-fn block_of(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Option<Block> {
+fn block_of(turn: &Turn<'_>, reservation: &Reservation) -> Option<Block> {
     turn.get(&BLOCKS, &reservation.origin.block?).filter(|block| block.hotel == reservation.hotel)
 }

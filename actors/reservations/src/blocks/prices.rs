@@ -9,20 +9,19 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::pricing::price_stay;
 use domain::{BlockId, CompanyId, Date, Hotel, Money};
-use group::{Turn, View};
-use protocol::Principal;
+use group::View;
 
 use super::queries;
 use crate::hotel::queries as hotels;
 use crate::indexes::BILLED_BY_BLOCK;
 use crate::inventory::calendar::Calendar;
 use crate::state::{BLOCKS, HOTELS};
-use crate::{Reservations, access, money_log};
+use crate::{Turn, access, money_log};
 
 /// Logs the new entries of a block whose price is below the rate's, because their pick-ups have no agreed price of their own.
 /// One that is given away needs the scope for discounts.
 pub(super) fn log_agreed(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     before: &[BlockRooms],
     after: &[BlockRooms],
@@ -47,7 +46,7 @@ pub(super) fn log_agreed(
 }
 
 /// The amount by which its block's prices are below the rate's for the nights of a reservation. `None` without a block.
-pub(crate) fn reduction(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Option<i64> {
+pub(crate) fn reduction(turn: &Turn<'_>, reservation: &Reservation) -> Option<i64> {
     let block = turn.get(&BLOCKS, &reservation.origin.block?)?;
     let hotel = turn.get(&HOTELS, &block.hotel)?.hotel;
     let reductions = reservation.nights().filter_map(|night| {
@@ -77,12 +76,8 @@ pub(crate) fn billed(found: &Reservation) -> Option<((BlockId, CompanyId), u64)>
     (amount > 0).then_some(((block, company), amount.unsigned_abs()))
 }
 
-pub(crate) fn exposure(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetBlockExposure,
-) -> Result<BlockExposure, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn exposure(view: &View<'_>, request: &GetBlockExposure) -> Result<BlockExposure, Refusal> {
     let block = queries::find(view, request.hotel, request.block)?;
     let billed = block.details.company.and_then(|company| view.get(&BILLED_BY_BLOCK, &(block.id, company)));
     let booked = i64::try_from(billed.unwrap_or(0)).unwrap_or(i64::MAX);

@@ -27,24 +27,21 @@ pub(crate) fn by_code(view: &View<'_>, hotel: HotelId, typed: &str) -> Option<Bl
     view.get(&BLOCKS, &view.get(&BLOCK_CODES, &(hotel, block_code(typed)?))?)
 }
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetBlock) -> Result<Block, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetBlock) -> Result<Block, Refusal> {
     access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     find(view, request.hotel, request.block)
 }
 
-pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListBlocks) -> Result<Vec<Block>, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ListBlocks) -> Result<Vec<Block>, Refusal> {
     hotels::hotel(view, request.hotel)?;
     Ok(listed(view, &ListBlocks { limit: request.limit.min(BLOCK_PAGE_MAX), ..*request }))
 }
 
-pub(crate) fn list_changed(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListChangedBlocks,
-) -> Result<Vec<Block>, Refusal> {
+#[group::handler]
+fn list_changed(view: &View<'_>, request: &ListChangedBlocks) -> Result<Vec<Block>, Refusal> {
     let ListChangedBlocks { hotel, from, to, after: (at, id), limit } = *request;
-    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     hotels::hotel(view, hotel)?;
     let has_night = |block: &Block| {
         let dates = block.dates();
@@ -76,13 +73,9 @@ fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
         .collect()
 }
 
-pub(crate) fn blocked_rooms(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetBlockedRooms,
-) -> Result<RoomNights, Refusal> {
+#[group::handler]
+fn blocked_rooms(view: &View<'_>, request: &GetBlockedRooms) -> Result<RoomNights, Refusal> {
     let GetBlockedRooms { hotel, nights } = *request;
-    access::require(caller, hotel, scope::RATES_READ)?;
     check_bounds(nights)?;
     let blocks = listed(view, &ListBlocks { limit: u32::MAX, ..ListBlocks::on(hotel, nights) });
     let mut blocked =
@@ -91,7 +84,8 @@ pub(crate) fn blocked_rooms(
     Ok(blocked)
 }
 
-pub(crate) fn list_reservations(
+#[group::handler]
+fn list_reservations(
     view: &View<'_>,
     caller: &Principal,
     request: &ListBlockReservations,
@@ -116,7 +110,8 @@ pub(crate) fn live_pick_ups(view: &View<'_>, block: BlockId) -> Vec<Reservation>
     all.filter(|found| found.status().takes_rooms()).collect()
 }
 
-pub(crate) fn invitation(view: &View<'_>, request: &GetBlockInvitation) -> Result<BlockInvitation, Refusal> {
+#[group::handler]
+fn invitation(view: &View<'_>, request: &GetBlockInvitation) -> Result<BlockInvitation, Refusal> {
     let block = by_code(view, request.hotel, &request.code)
         .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
     pick_up::require_open(&block, false)?;

@@ -5,14 +5,13 @@ use contracts::events::SecurityKind;
 use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, PriceAgreement, Quote, Reservation};
 use domain::pricing::{PriceBreakdown, allocate, price_stay};
 use domain::{Date, Hotel, Money};
-use group::Turn;
 
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::{Reservations, blocks, clock, money_log};
+use crate::{Turn, blocks, clock, money_log};
 
 /// Records that the caller has set `total` in place of `list_total`. The `discounts` come off it too.
 pub(super) fn sign(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     list_total: i64,
     total: i64,
@@ -33,12 +32,7 @@ pub(super) fn sign(
 ///
 /// For example, 120 was agreed down to 61. A discount of 2 then leaves less than half. A raised price makes up for no reduction, because
 /// its nights can be dropped again.
-pub(super) fn is_given_away(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    price: i64,
-    left: i64,
-) -> bool {
+pub(super) fn is_given_away(turn: &Turn<'_>, reservation: &Reservation, price: i64, left: i64) -> bool {
     let agreed = reservation.terms.agreed_prices.iter().map(|one| (one.list_total - one.total).max(0));
     let full = agreed.chain(blocks::prices::reduction(turn, reservation)).fold(price, i64::saturating_add);
     money_log::is_given_away(full, left)

@@ -7,21 +7,25 @@ use contracts::reservations::{
     Cancel, CancelledBy, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
 use domain::Money;
-use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use super::dues::collect;
 use super::stay::arrival;
-use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
+use super::{cancel_open_payment, mail, record, release_rooms, save, set_state};
+use crate::booking::dues::credit::within_rights;
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
 use crate::state::Timer;
-use crate::{Effect, Occasion, Recipient, Reservations, access, clock, zone};
+use crate::{Effect, Occasion, Recipient, Turn, access, frame, zone};
 
-pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
-    let reservation = find_expected(turn, request.reservation, request.expect)?;
-    let now = clock::now(turn, reservation.hotel);
+#[group::handler]
+fn cancel_within_rights(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservation, Refusal> {
+    within_rights(turn, request.reservation, |turn| cancel(turn, request))
+}
+
+pub(crate) fn cancel(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservation, Refusal> {
+    let (reservation, now) = frame::open(turn, &request)?;
     let is_staff = access::is_desk(turn.caller(), reservation.hotel);
     let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
     let penalty = match reservation.status() {
@@ -45,7 +49,7 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
 
 /// Refunds the overpayment, at once or when the business day ends, and returns it.
 pub(super) fn refund(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     now: Timestamp,
     at_day_end: bool,
@@ -71,7 +75,7 @@ pub(super) fn refund(
 
 /// Cancels a reservation that holds rooms. The penalty is in minor units.
 pub(crate) fn carry_out(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut reservation: Reservation,
     by: CancelledBy,
     penalty: i64,
@@ -136,11 +140,7 @@ pub(crate) fn cancelled_by(
 
 /// The cancellation deadline of a confirmed reservation. Afterwards the hotel records a no-show or refunds
 /// the payment.
-pub(super) fn cancellable_until(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    by: CancelledBy,
-) -> Timestamp {
+pub(super) fn cancellable_until(turn: &Turn<'_>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
     match by {
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{Block, Owner, Reservation, RoomNights, State, Status, TimelineEvent};
+use contracts::reservations::{
+    Block, Owner, PutBlock, Refusal, ReplaceBlockLink, Reservation, RoomNights, State, Status, TimelineEvent,
+};
 use domain::ReservationId;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::change::pending;
@@ -13,9 +14,9 @@ use super::{cancel_open_payment, find, record, release_rooms, save, save_with, s
 use crate::indexes::BY_BLOCK_GUEST;
 use crate::inventory::room_nights;
 use crate::state::BLOCKS;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
-pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn expire(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     // Since the timer was set, the hold may have been paid, cancelled or extended; an extension has its own timer.
     let now = clock::now(turn, reservation.hotel);
@@ -31,7 +32,7 @@ pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 }
 
 /// Expires a hold, whether or not its time is up.
-pub(crate) fn end_hold(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Timestamp) {
+pub(crate) fn end_hold(turn: &mut Turn<'_>, mut reservation: Reservation, now: Timestamp) {
     let id = reservation.id;
     let availability = if reservation.origin.block.is_some() {
         release_rooms(turn, &reservation, now);
@@ -53,7 +54,7 @@ pub(crate) fn end_hold(turn: &mut Turn<'_, Reservations>, mut reservation: Reser
 
 /// Ends the guests' holds that the organiser would pay for, because the link was closed or replaced. Guests who pay for
 /// themselves may be at their bank just now, and go on. Returns the block as it is then.
-pub(crate) fn end_billed_holds(turn: &mut Turn<'_, Reservations>, block: Block) -> Block {
+fn end_billed_holds(turn: &mut Turn<'_>, block: Block) -> Block {
     let now = clock::now(turn, block.hotel);
     let rows = turn.scan(&BY_BLOCK_GUEST, &(block.id,), usize::MAX);
     let ids: BTreeSet<_> = rows.into_iter().map(|((.., id), ())| id).collect();
@@ -67,4 +68,16 @@ pub(crate) fn end_billed_holds(turn: &mut Turn<'_, Reservations>, block: Block) 
         }
     }
     turn.get(&BLOCKS, &block.id).unwrap_or(block)
+}
+
+#[group::handler]
+fn put_block(turn: &mut Turn<'_>, request: PutBlock) -> Result<Block, Refusal> {
+    let block = crate::blocks::edit::put(turn, request)?;
+    Ok(if block.details.is_link_closed { end_billed_holds(turn, block) } else { block })
+}
+
+#[group::handler]
+fn replace_block_link(turn: &mut Turn<'_>, request: &ReplaceBlockLink) -> Result<Block, Refusal> {
+    let block = crate::blocks::edit::replace_link(turn, request)?;
+    Ok(end_billed_holds(turn, block))
 }

@@ -9,16 +9,13 @@ use contracts::channels::ChannelPayment;
 use contracts::reservations::{
     InvalidField, KeysObstacle, MessageRefusal, Refusal, Reservation, SendKeys, Status,
 };
-use contracts::scope;
 use domain::{Hotel, ReservationId, StayMail};
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::access::require_version;
-use crate::booking::{find, find_with_scope, has_mail_text, register};
+use crate::booking::{find, has_mail_text, register};
 use crate::mail_limits::{self, Wording};
 use crate::state::RESERVATIONS;
-use crate::{Effect, Occasion, Recipient, Reservations, clock, zone};
+use crate::{Effect, Occasion, Recipient, Turn, clock, frame, zone};
 
 /// Whether the hotel has the guest's money, or somebody who answers for the stay. It does not matter who has entered the booking:
 /// anybody can phone, send an enquiry, or book at a portal without paying.
@@ -62,13 +59,13 @@ pub(crate) fn obstacle(reservation: &Reservation) -> KeysObstacle {
 }
 
 /// Whether the text [is withheld](is_withheld) from a guest who can be mailed.
-pub(super) fn is_pending(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+pub(super) fn is_pending(turn: &Turn<'_>, reservation: &Reservation) -> bool {
     is_awaited(reservation) && has_mail_text(turn, reservation, StayMail::Keys)
 }
 
 /// Sends the mail if a write has made it due. `before` is the stored version, and the caller stores `after`.
 pub(super) fn follow(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
     now: Timestamp,
@@ -96,7 +93,7 @@ pub(super) fn follow(
 }
 
 /// The time of the mail before arrival has come.
-pub(super) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(super) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let now = clock::now(turn, reservation.hotel);
     if send_if_due(turn, &mut reservation, now) {
@@ -105,9 +102,9 @@ pub(super) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 }
 
 /// Staff releases the text, or sends it again.
-pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendKeys) -> Result<(), Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(reservation.version, request.expect)?;
+#[group::handler]
+fn send(turn: &mut Turn<'_>, request: SendKeys) -> Result<(), Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     let status = reservation.status();
     if !matches!(status, Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status });
@@ -118,7 +115,6 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendKeys) -> Resu
     let email = reservation.booker.guest.email.as_deref().ok_or(Refusal::Invalid(InvalidField::NoEmail))?;
     mail_limits::count(turn, reservation.hotel, Wording::of_booking(&reservation), email)?;
     // No refusals below this line.
-    let now = clock::now(turn, reservation.hotel);
     mail(turn, &mut reservation, now);
     // Not a new version: the time appears in no response.
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
@@ -126,7 +122,7 @@ pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendKeys) -> Resu
 }
 
 /// Returns whether the mail was sent. One that exceeds staff's daily limit stays withheld.
-fn send_if_due(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) -> bool {
+fn send_if_due(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) -> bool {
     let is_due = is_awaited(reservation)
         && now >= register::due_at(turn, reservation)
         // A guest who books the running night after midnight leaves on the same date.
@@ -140,7 +136,7 @@ fn send_if_due(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
     is_due
 }
 
-fn mail(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn mail(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     reservation.correspondence.keys_sent_at = Some(now);
     reservation.correspondence.keys_known = Some((now, reservation.dates().check_out()));
     let id = reservation.id;

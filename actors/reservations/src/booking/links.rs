@@ -2,21 +2,18 @@
 //! address changes.
 
 use contracts::reservations::{MailLink, Refusal, Reservation, RevokeLinks, SendLink, TimelineEvent};
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::booking::{find, find_expected, mail_guest, record, save};
+use crate::booking::{find, mail_guest, record, save};
 use crate::mail_limits::{self, Wording};
-use crate::{Occasion, Reservations, clock};
+use crate::{Occasion, Turn, clock, frame};
 
 /// The shortest time between two mails with a new link, in seconds.
 const SEND_INTERVAL_SECS: i64 = 60;
 
-pub(crate) fn send_link(
-    turn: &mut Turn<'_, Reservations>,
-    request: SendLink,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn send_link(turn: &mut Turn<'_>, request: SendLink) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     // Until confirmation, nothing shows that the address belongs to the guest.
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
@@ -35,7 +32,6 @@ pub(crate) fn send_link(
         mail_limits::count(turn, reservation.hotel, Wording::of_booking(&reservation), email)?;
     }
     // No refusals below this line.
-    let now = clock::now(turn, reservation.hotel);
     reservation.correspondence.link_sent_at = Some(server_now);
     replace_link(&mut reservation, now);
     mail_guest(turn, Occasion::LinkReplaced { number: reservation.correspondence.link }, &mut reservation);
@@ -44,7 +40,8 @@ pub(crate) fn send_link(
 
 /// Resends the current link. It is not replaced, because knowing a booking number and email address must not
 /// be enough to invalidate the guest's link. The reply does not reveal whether a mail was sent.
-pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
+#[group::handler]
+fn mail_link(turn: &mut Turn<'_>, request: MailLink) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let server_now = turn.now();
     let is_too_early = reservation
@@ -60,12 +57,9 @@ pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
     save(turn, reservation, now);
 }
 
-pub(crate) fn revoke_links(
-    turn: &mut Turn<'_, Reservations>,
-    request: RevokeLinks,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    let now = clock::now(turn, reservation.hotel);
+#[group::handler]
+fn revoke_links(turn: &mut Turn<'_>, request: RevokeLinks) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     replace_link(&mut reservation, now);
     Ok(save(turn, reservation, now))
 }

@@ -6,19 +6,18 @@ use contracts::reservations::{
     CALENDAR_NIGHTS_MAX, Nights, ROOMS_MAX, Refusal, Reservation, ResumeSales, RoomNights, Status,
 };
 use domain::{Date, HotelId, ReservationId};
-use group::Turn;
 
 use super::{find, save};
 use crate::folio::receipt;
 use crate::inventory::room_nights;
 use crate::state::{HOTELS, LOST_BOOKINGS, LostBooking, RECONCILED, ROOM_TYPES, Timer};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// The delay of a replacement's confirmation. Its payments usually arrive within a second.
 pub(crate) const PAYMENTS_WAIT_SECS: i64 = 30;
 
 /// Called after a loss of data.
-pub(crate) fn pause_sales(turn: &mut Turn<'_, Reservations>) {
+pub(crate) fn pause_sales(turn: &mut Turn<'_>) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.sales_resume_at = Some(turn.now().plus_secs(SALES_WAIT_SECS));
     turn.put(&RECONCILED, &0, &compared);
@@ -26,7 +25,8 @@ pub(crate) fn pause_sales(turn: &mut Turn<'_, Reservations>) {
 }
 
 /// A pass that began before the loss does not count.
-pub(crate) fn resume_sales(turn: &mut Turn<'_, Reservations>, request: ResumeSales) {
+#[group::handler]
+fn resume_sales(turn: &mut Turn<'_>, request: ResumeSales) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     if compared.pass == Some(request.until) && compared.pass_generation == turn.generation() {
         compared.sales_resume_at = None;
@@ -35,7 +35,7 @@ pub(crate) fn resume_sales(turn: &mut Turn<'_, Reservations>, request: ResumeSal
 }
 
 /// Refuses a sale by anyone but staff while lost bookings may not hold their rooms yet.
-pub(super) fn require_sales(turn: &Turn<'_, Reservations>, is_staff: bool) -> Result<(), Refusal> {
+pub(super) fn require_sales(turn: &Turn<'_>, is_staff: bool) -> Result<(), Refusal> {
     if is_staff || turn.generation() == 0 {
         return Ok(());
     }
@@ -52,7 +52,8 @@ fn is_pending(resume_at: Option<protocol::Timestamp>, now: protocol::Timestamp) 
     resume_at.is_some_and(|at| now < at && at <= now.plus_secs(SALES_WAIT_SECS))
 }
 
-pub(crate) fn hold_rooms(turn: &mut Turn<'_, Reservations>, request: HoldLostRooms) {
+#[group::handler]
+fn hold_rooms(turn: &mut Turn<'_>, request: HoldLostRooms) {
     let HoldLostRooms { hotel, reservation, mut booked, is_suspected } = request;
     if is_suspected && find(turn, reservation).is_some() {
         booked.clear();
@@ -61,23 +62,23 @@ pub(crate) fn hold_rooms(turn: &mut Turn<'_, Reservations>, request: HoldLostRoo
 }
 
 /// Called after a hold has expired. If its confirmation was lost, its rooms stay taken.
-pub(super) fn recount(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: ReservationId) {
+pub(super) fn recount(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId) {
     if let Some(lost) = turn.get(&LOST_BOOKINGS, &(hotel, id)) {
         set(turn, hotel, id, lost.booked);
     }
 }
 
 /// The rooms that a lost booking takes; `None` if there is no such booking.
-pub(super) fn taken(turn: &Turn<'_, Reservations>, hotel: HotelId, id: ReservationId) -> Option<RoomNights> {
+pub(super) fn taken(turn: &Turn<'_>, hotel: HotelId, id: ReservationId) -> Option<RoomNights> {
     turn.get(&LOST_BOOKINGS, &(hotel, id)).map(|lost| lost.taken)
 }
 
-pub(super) fn release(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: ReservationId) {
+pub(super) fn release(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId) {
     set(turn, hotel, id, Vec::new());
 }
 
 /// Asks `payments` for the money of the booking that `new` replaces. `new` has taken its rooms.
-pub(super) fn replace(turn: &mut Turn<'_, Reservations>, lost: ReservationId, new: &Reservation) {
+pub(super) fn replace(turn: &mut Turn<'_>, lost: ReservationId, new: &Reservation) {
     room_nights::mark_overbooked(turn, &room_nights::of_reservation(new).taken, Date(0));
     let hotel = turn.get(&HOTELS, &new.hotel).expect("a reservation's hotel is never removed").hotel;
     let payable = receipt::of_folio(new, 0, None, &hotel);
@@ -85,12 +86,12 @@ pub(super) fn replace(turn: &mut Turn<'_, Reservations>, lost: ReservationId, ne
 }
 
 /// A confirmation that left before the payments arrive would tell a guest who has paid that the total is due.
-pub(super) fn postpone_confirmation(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(super) fn postpone_confirmation(turn: &mut Turn<'_>, id: ReservationId) {
     turn.schedule(turn.now().plus_secs(PAYMENTS_WAIT_SECS), Timer::MailConfirmation(id));
 }
 
 /// See [`Timer::MailConfirmation`].
-pub(crate) fn mail_confirmation(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn mail_confirmation(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(before) = find(turn, id).filter(|found| found.status().takes_rooms()) else { return };
     let mut reservation = before.clone();
     super::mail_confirmation(turn, &mut reservation);
@@ -100,7 +101,7 @@ pub(crate) fn mail_confirmation(turn: &mut Turn<'_, Reservations>, id: Reservati
     }
 }
 
-fn set(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: ReservationId, booked: Vec<BookedRooms>) {
+fn set(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId, booked: Vec<BookedRooms>) {
     let before = taken(turn, hotel, id).unwrap_or_default();
     let wanted = coming_nights(turn, hotel, &booked);
     let after = match find(turn, id) {
@@ -122,7 +123,7 @@ fn set(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: ReservationId, boo
 }
 
 /// The rooms from tonight on. They can be edited in the bank's dashboard, so they are bounded.
-fn coming_nights(turn: &Turn<'_, Reservations>, hotel: HotelId, booked: &[BookedRooms]) -> RoomNights {
+fn coming_nights(turn: &Turn<'_>, hotel: HotelId, booked: &[BookedRooms]) -> RoomNights {
     let mut nights = RoomNights::new();
     for one in booked.iter().filter(|one| one.rooms > 0) {
         let facts = turn.get(&ROOM_TYPES, &one.room_type).filter(|facts| facts.hotel == hotel);

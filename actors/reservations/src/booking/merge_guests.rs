@@ -1,17 +1,14 @@
 //! Merges two records of one guest.
 
 use contracts::reservations::{GuestAlias, GuestNote, GuestRecord, MERGED_MAX, MergeGuests, Refusal};
-use group::Turn;
 
 use crate::booking::{find, save};
 use crate::guests::{self, edit};
 use crate::indexes::GUEST_RESERVATIONS;
-use crate::{Reservations, clock, events};
+use crate::{Turn, clock, events};
 
-pub(crate) fn merge_guests(
-    turn: &mut Turn<'_, Reservations>,
-    request: &MergeGuests,
-) -> Result<GuestRecord, Refusal> {
+#[group::handler]
+fn merge_guests(turn: &mut Turn<'_>, request: &MergeGuests) -> Result<GuestRecord, Refusal> {
     let hotel = request.hotel;
     let mut kept = edit::find_expected(turn, hotel, request.guest, request.expect)?;
     if request.duplicate == request.guest {

@@ -29,24 +29,22 @@ pub(crate) mod tax_change;
 pub(crate) mod update;
 
 use contracts::events::Change;
+use contracts::payments;
 use contracts::reservations::{
     InvalidField, OFFER_SECS, Refusal, Reservation, Source, State, Status, StayState, TimelineEntry,
     TimelineEvent,
 };
-use contracts::{payments, scope};
 use domain::{ReservationId, StayMail};
-use group::Turn;
 use protocol::Timestamp;
 
 use self::sale::hold_limits::{self, End};
-use crate::access::require_version;
 use crate::clock::HotelClock;
 use crate::events::versions;
 use crate::folio::{Posting, refund, write_offs};
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::assignment;
 use crate::state::{HOTELS, RESERVATIONS, SETTINGS, Timer};
-use crate::{Effect, Occasion, Recipient, Reservations, access, guests, mail_limits};
+use crate::{Effect, Occasion, Recipient, Turn, access, guests, mail_limits};
 
 /// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
 /// row without bound.
@@ -55,44 +53,14 @@ const TIMELINE_MAX: usize = 60;
 /// The corresponding limit for a portal that keeps cancelling and reinstating a stay that has begun.
 const PORTAL_TIMELINE_MAX: usize = 1000;
 
-pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
+pub(crate) fn find(turn: &Turn<'_>, id: ReservationId) -> Option<Reservation> {
     turn.get(&RESERVATIONS, &id)
-}
-
-/// The reservation, if the caller may change it: as the guest, or at the desk.
-pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
-    let found = find(turn, id).filter(|found| access::may_reach(turn.caller(), found, scope::DESK_WRITE));
-    found.ok_or(Refusal::NoSuchReservation)
 }
 
 /// Refuses a transition that would store personal data in an erased reservation, or resume its stay. It has
 /// no email address left, so a later erasure could not find that data.
 pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.booker.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
-}
-
-/// The reservation, for staff with `scope` at its hotel. A caller who may not read it either gets
-/// `NoSuchReservation`.
-pub(crate) fn find_with_scope(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    scope: &str,
-) -> Result<Reservation, Refusal> {
-    let is_reached = |found: &Reservation| {
-        [scope, scope::RESERVATIONS_READ].iter().any(|scope| access::may_reach(turn.caller(), found, scope))
-    };
-    let found = find(turn, id).filter(is_reached).ok_or(Refusal::NoSuchReservation)?;
-    access::require(turn.caller(), found.hotel, scope).map(|()| found)
-}
-
-/// Like [`find_visible`], if the reservation has the version that the caller expects.
-fn find_expected(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
-) -> Result<Reservation, Refusal> {
-    let reservation = find_visible(turn, id)?;
-    require_version(reservation.version, expect).map(|()| reservation)
 }
 
 fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
@@ -155,17 +123,13 @@ pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
 }
 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.
-pub(crate) fn save(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: Reservation,
-    now: Timestamp,
-) -> Reservation {
+pub(crate) fn save(turn: &mut Turn<'_>, reservation: Reservation, now: Timestamp) -> Reservation {
     save_with(turn, reservation, Vec::new(), now)
 }
 
 /// [`save`], with `other_events` in the same message.
 fn save_with(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut reservation: Reservation,
     other_events: Vec<Change>,
     now: Timestamp,
@@ -197,7 +161,7 @@ fn save_with(
 /// Writes and publishes a reservation, and returns it with its room assignments. `before` is the stored
 /// version. The `other_events` go into the same message.
 fn write(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     mut after: Reservation,
     mut other_events: Vec<Change>,
@@ -214,7 +178,7 @@ fn write(
 /// [`write()`], for a reservation that is already linked to its guest records. `is_transferred` is set if it was
 /// transferred from another server.
 fn write_linked(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     mut after: Reservation,
     other_events: Vec<Change>,
@@ -234,13 +198,13 @@ fn write_linked(
 }
 
 /// The author of this turn's timeline entries. `None` for services and timers.
-fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
+fn author(turn: &Turn<'_>) -> Option<String> {
     let subject = turn.caller().effective_subject();
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
 /// Sets the state. A hold that was paid or has ended no longer counts as an unpaid hold.
-fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
+fn set_state(turn: &mut Turn<'_>, reservation: &mut Reservation, state: State) {
     if matches!(reservation.state, State::Held { .. }) {
         // An unpaid booking counts against the visitor's IP address, like a released hold.
         let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
@@ -257,7 +221,7 @@ fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, s
 
 /// Confirms a held reservation, opens its folio, and mails the confirmation. The caller saves it.
 fn confirm(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     checked: sale::unpaid::WithinLimits,
     now: Timestamp,
@@ -267,7 +231,7 @@ fn confirm(
 }
 
 fn confirm_without_mail(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     _: sale::unpaid::WithinLimits,
     now: Timestamp,
@@ -282,7 +246,7 @@ fn confirm_without_mail(
     register::schedule(turn, reservation);
 }
 
-fn mail_confirmation(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+fn mail_confirmation(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     // A portal has confirmed its own booking.
     if reservation.is_entered_by_hand() {
         return;
@@ -306,12 +270,12 @@ fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
 }
 
 /// Drops a change that is awaiting payment, because it was priced for the stays as they were.
-fn end_pending_change(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn end_pending_change(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     change::pending::end(turn, reservation, now);
 }
 
 /// Extends the expiry of a hold or a pending change, at most once.
-fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, for_change: bool) {
+fn extend_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, for_change: bool) {
     let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
         (Some(pending), _) if for_change => (&mut pending.extended, pending.change.expires_at.as_mut()),
         (_, State::Held { extended, expires_at, .. }) => (extended, Some(expires_at)),
@@ -328,7 +292,7 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 }
 
 /// Releases the rooms of a reservation and notifies search.
-fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
+fn release_rooms(turn: &mut Turn<'_>, reservation: &Reservation, now: Timestamp) {
     room_nights::exchange(
         turn,
         reservation,
@@ -340,7 +304,7 @@ fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, n
 
 /// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,
 /// `payments` reports the success.
-fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+fn cancel_open_payment(turn: &mut Turn<'_>, reservation: &Reservation) {
     if let Some(payment) = reservation.dues.open_payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
         // Otherwise a lost payment would stay open and block the guest's erasure.
@@ -348,13 +312,13 @@ fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
     }
 }
 
-fn has_mail_text(turn: &Turn<'_, Reservations>, reservation: &Reservation, mail: StayMail) -> bool {
+fn has_mail_text(turn: &Turn<'_>, reservation: &Reservation, mail: StayMail) -> bool {
     let row = turn.get(&HOTELS, &reservation.hotel);
     row.is_some_and(|row| row.hotel.mail_text(mail, &reservation.booker.details.language).is_some())
 }
 
 /// Sends a mail to the guest only, unless staff has reached its [daily limit](mail_limits). The caller saves the reservation.
-fn mail_guest(turn: &mut Turn<'_, Reservations>, occasion: Occasion, reservation: &mut Reservation) {
+fn mail_guest(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reservation) {
     // Timers and guests cause these, or they warn the guest. Staff can aim all others at any address.
     let is_exempt = matches!(
         occasion,
@@ -382,7 +346,7 @@ fn mail_guest(turn: &mut Turn<'_, Reservations>, occasion: Occasion, reservation
 
 /// Sends mails to the guest and to the hotel. The two have different ordering keys, so that a hotel's broken mailbox does not
 /// delay the guest's mails.
-fn mail(turn: &mut Turn<'_, Reservations>, occasion: Occasion, reservation: &mut Reservation) {
+fn mail(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reservation) {
     mail_guest(turn, occasion, reservation);
     let id = reservation.id;
     turn.effect(id.0 ^ 1, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });

@@ -7,11 +7,11 @@
 use contracts::channels::CatchUpPortals;
 use contracts::reservations::{PortalProgress, Refusal, ReportPortals};
 use domain::HotelId;
-use group::{Turn, View};
+use group::View;
 use protocol::{LostPeriod, Timestamp};
 
 use super::lost_booking;
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::state::{ARI_WATCHES, FEEDS, HOTELS, PORTAL_PAUSES, PortalPause, Timer, WAITING_MESSAGES};
 
@@ -22,12 +22,12 @@ const UNSUSPECTED_SECS_MAX: i64 = 30;
 /// The hotels that one turn asks about.
 const HOTELS_MAX: usize = 500;
 
-pub(crate) fn catch_up(turn: &mut Turn<'_, Reservations>, lost: LostPeriod) {
+pub(crate) fn catch_up(turn: &mut Turn<'_>, lost: LostPeriod) {
     ask_after(turn, HotelId(0), lost.since);
 }
 
 /// Has `channels` catch up for the next hotels after this id.
-pub(crate) fn ask_after(turn: &mut Turn<'_, Reservations>, after: HotelId, since: Timestamp) {
+pub(crate) fn ask_after(turn: &mut Turn<'_>, after: HotelId, since: Timestamp) {
     let hotels = turn.scan_after(&HOTELS, &(), &after, HOTELS_MAX);
     if let Some((last, _)) = hotels.get(HOTELS_MAX - 1) {
         turn.schedule(turn.now(), Timer::AskPortals(*last, since));
@@ -48,14 +48,15 @@ pub(crate) fn ask_after(turn: &mut Turn<'_, Reservations>, after: HotelId, since
     }
 }
 
-fn may_have_portals(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+fn may_have_portals(turn: &Turn<'_>, hotel: HotelId) -> bool {
     turn.has(&ARI_WATCHES, &hotel)
         || !turn.scan(&FEEDS, &(hotel,), 1).is_empty()
         || !turn.scan(&BY_EXTERNAL_ID, &(hotel,), 1).is_empty()
         || !turn.scan(&WAITING_MESSAGES, &(hotel,), 1).is_empty()
 }
 
-pub(crate) fn report(turn: &mut Turn<'_, Reservations>, report: ReportPortals) {
+#[group::handler]
+fn report(turn: &mut Turn<'_>, report: ReportPortals) {
     let ReportPortals { hotel, request, progress } = report;
     let unanswered = turn.get(&PORTAL_PAUSES, &hotel).and_then(|pause| pause.unanswered);
     if let Some(unanswered) = unanswered.filter(|own| Some(own.request) != request) {
@@ -88,11 +89,7 @@ pub(crate) fn is_paused(view: &View<'_>, hotel: HotelId) -> bool {
 }
 
 /// Refuses a sale by anyone but staff during a pause.
-pub(super) fn require_over(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    is_staff: bool,
-) -> Result<(), Refusal> {
+pub(super) fn require_over(turn: &Turn<'_>, hotel: HotelId, is_staff: bool) -> Result<(), Refusal> {
     let is_paused = turn.get(&PORTAL_PAUSES, &hotel).is_some_and(|pause| lasts(&pause, turn.now()));
     if is_paused && !is_staff { Err(Refusal::SalesPaused) } else { Ok(()) }
 }

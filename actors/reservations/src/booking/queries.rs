@@ -2,9 +2,9 @@
 
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
-    AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
-    GetReceiptDetails, GetReservationByLink, GetReservations, GuestContact, ListNotes, Note, PaymentOutcome,
-    PreviewChange, PreviewPrice, Refusal, Reservation, StayChange,
+    AwaitPaymentApplied, BookingLink, ChangeStay, FindBooking, GetGuestContact, GetPayable,
+    GetReceiptDetails, GetReservation, GetReservationByLink, GetReservations, GuestContact, ListNotes, Note,
+    PaymentOutcome, PreviewPrice, Refusal, Reservation, StayChange,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -14,27 +14,25 @@ use protocol::Principal;
 use super::cancel::Caller;
 use super::change::terms::terms;
 use crate::documents::booking_links;
-use crate::folio::{Posting, receipt, split};
+use crate::folio::{receipt, split};
 use crate::hotel::queries::hotel;
 use crate::indexes::BY_NUMBER;
-use crate::state::{HOTELS, RESERVATIONS};
+use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
 
 /// How many earlier links are recognised as replaced. This limits the cost of a request.
 const EARLIER_LINKS_CHECKED: u32 = 32;
 
-pub(crate) fn get_reservations(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetReservations,
-) -> Vec<Reservation> {
+#[group::handler]
+fn get_reservations(view: &View<'_>, caller: &Principal, request: &GetReservations) -> Vec<Reservation> {
     let ids = request.ids.iter().take(GetReservations::IDS_MAX);
     ids.filter_map(|id| visible(view, caller, *id).ok())
         .filter(|found| found.hotel == request.hotel)
         .collect()
 }
 
-pub(crate) fn get_reservation_by_link(
+#[group::handler]
+fn get_reservation_by_link(
     service: &Reservations,
     view: &View<'_>,
     request: &GetReservationByLink,
@@ -53,7 +51,8 @@ pub(crate) fn get_reservation_by_link(
 }
 
 /// The guest's contact details and secret link. Staff do not get the link: they act in their own name.
-pub(crate) fn get_guest_contact(
+#[group::handler]
+fn get_guest_contact(
     view: &View<'_>,
     caller: &Principal,
     request: &GetGuestContact,
@@ -67,18 +66,16 @@ pub(crate) fn get_guest_contact(
     Ok(GuestContact { name: guest.name, email: guest.email, link, details })
 }
 
-pub(crate) fn list_notes(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListNotes,
-) -> Result<Vec<Note>, Refusal> {
+#[group::handler]
+fn list_notes(view: &View<'_>, caller: &Principal, request: &ListNotes) -> Result<Vec<Note>, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     access::require(caller, found.hotel, scope::RESERVATIONS_READ)?;
     Ok(found.correspondence.notes)
 }
 
 /// The booking with this number and email address.
-pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
+#[group::handler]
+fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
     let number = (request.number.0,);
     let mut ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
     let email = domain::email::key(&request.email);
@@ -90,22 +87,17 @@ pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<Res
     ids.find(has_address)
 }
 
-pub(crate) fn preview_change(
+#[group::handler]
+fn get_reservation(
     view: &View<'_>,
     caller: &Principal,
-    request: PreviewChange,
-) -> Result<StayChange, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    let hotel = view.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let found = split::for_change(found, request.quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
-    terms(Caller::of(caller, &found), &found, &hotel, request, clock::now_in(view, found.hotel))
+    request: GetReservation,
+) -> Result<Reservation, Refusal> {
+    visible(view, caller, request.reservation)
 }
 
-pub(crate) fn preview_price(
-    view: &View<'_>,
-    caller: &Principal,
-    request: PreviewPrice,
-) -> Result<StayChange, Refusal> {
+#[group::handler]
+fn preview_price(view: &View<'_>, caller: &Principal, request: PreviewPrice) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     access::require(caller, found.hotel, scope::DESK_WRITE)?;
     if let Some(quote) = &request.quote {
@@ -117,37 +109,14 @@ pub(crate) fn preview_price(
     let found = split::for_change(found, request.stay)?;
     let list_total = request.quote.as_ref().map_or_else(|| found.as_quote().total, |quote| quote.total);
     let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;
-    let change = PreviewChange { reservation: found.id, quote, penalty: None, keep_price: false };
+    let change = ChangeStay::new(found.id, quote);
     let mut change = terms(Caller::of(caller, &found), &found, &hotel, change, now)?;
     change.quote.list_total = Some(list_total);
     Ok(change)
 }
 
-pub(crate) fn preview_cancel_room(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &CancelRoom,
-) -> Result<StayChange, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    crate::access::require_version(found.version, request.expect)?;
-    let hotel = hotel(view, found.hotel)?.hotel;
-    let now = clock::now_in(view, found.hotel);
-    let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
-    let found = split::for_change(found, Some(request.stay))?;
-    super::change::cancel_room::terms(
-        Caller::of(caller, &found),
-        &found,
-        &hotel,
-        request,
-        Posting::on(now, today),
-    )
-}
-
-pub(crate) fn get_payable(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetPayable,
-) -> Result<Payable, Refusal> {
+#[group::handler]
+fn get_payable(view: &View<'_>, caller: &Principal, request: &GetPayable) -> Result<Payable, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     let payable = receipt::payable(
         &found,
@@ -162,7 +131,8 @@ pub(crate) fn get_payable(
         .map_err(Refusal::NotPayable)
 }
 
-pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<Payable, Refusal> {
+#[group::handler]
+fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<Payable, Refusal> {
     let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
     let hotel = hotel(view, found.hotel)?.hotel;
     Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
@@ -170,7 +140,8 @@ pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) 
 
 /// Whether the payment's outcome has been applied. A payment is marked as open here before `payments`
 /// receives it, and stays open until then.
-pub(crate) fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
+#[group::handler]
+fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
     let Ok(found) = visible(view, caller, request.reservation) else { return true };
     let open = found.dues.open_payment;
     let Some(left) = request.left else { return open != Some(request.payment) };

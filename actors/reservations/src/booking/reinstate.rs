@@ -7,36 +7,29 @@ use contracts::reservations::{
     CancelledBy, CancelledCharges, NotReinstatable, Note, PortalRecord, REINSTATEMENTS_MAX, Refusal,
     Reinstate, ReinstateRoom, Reservation, State, Status, StayState, TimelineEvent,
 };
-use contracts::scope;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::cancel::cancellable_until;
 use super::dues::{collect, postings};
 use super::stay::{arrival, invite_to_review};
-use super::{find_with_scope, mail_guest, record, register, save};
-use crate::access::require_version;
+use super::{mail_guest, record, register, save};
 use crate::blocks::pick_up;
 use crate::guests::edit::check_note_count;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::state::{BLOCKS, HOTELS};
-use crate::{Occasion, Reservations, clock, zone};
+use crate::{Occasion, Turn, frame, zone};
 
-pub(crate) fn reinstate(
-    turn: &mut Turn<'_, Reservations>,
-    request: &Reinstate,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(reservation.version, request.expect)?;
+#[group::handler]
+fn reinstate(turn: &mut Turn<'_>, request: &Reinstate) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, request)?;
     let by = match reservation.status() {
         Status::Cancelled => reservation.cancelled_by(),
         // A retry, because the first reply was lost.
         Status::Confirmed if reservation.reinstatements() > 0 => return Ok(reservation),
         status => return Err(Refusal::WrongStatus { status }),
     };
-    let now = clock::now(turn, reservation.hotel);
     let charges = cancelled_charges(turn, &reservation, now).map_err(Refusal::NotReinstatable)?;
-    let posting = postings::open(turn, &reservation)?;
+    let posting = postings::open(turn, &reservation, now)?;
     let reason = postings::checked_reason(request.reason.as_deref())?;
     check_note_count(reservation.correspondence.notes.len() + usize::from(reason.is_some()))?;
     // A payment in progress is for the fee.
@@ -75,12 +68,9 @@ pub(crate) fn reinstate(
     Ok(save(turn, reservation, now))
 }
 
-pub(crate) fn reinstate_room(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReinstateRoom,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(reservation.version, request.expect)?;
+#[group::handler]
+fn reinstate_room(turn: &mut Turn<'_>, request: &ReinstateRoom) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, request)?;
     let status = reservation.status();
     if !matches!(status, Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status });
@@ -89,8 +79,8 @@ pub(crate) fn reinstate_room(
     if reservation.stay(request.stay).is_some() {
         return Ok(reservation);
     }
-    let posting = postings::open(turn, &reservation)?;
-    let (now, before) = (posting.now, room_nights::of_reservation(&reservation));
+    let posting = postings::open(turn, &reservation, now)?;
+    let before = room_nights::of_reservation(&reservation);
     let mut stay = reservation
         .cancelled_stays
         .extract_if(.., |stay| stay.number == request.stay)
@@ -138,7 +128,7 @@ pub(crate) fn reinstate_room(
 
 /// The charges that a cancelled reservation gets back.
 fn cancelled_charges(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     now: Timestamp,
 ) -> Result<CancelledCharges, NotReinstatable> {

@@ -1,26 +1,21 @@
 //! Records on reservations what has been settled with their portals and agents.
 
 use contracts::reservations::{AccountEntry, AccountItem, Refusal, ReverseCompanyPayment, SettleBookings};
-use group::Turn;
 
 use super::{find, save};
 use crate::companies::ledger::last_entry;
-use crate::{Reservations, clock, companies};
+use crate::{Turn, clock, companies};
 
-pub(crate) fn settle(
-    turn: &mut Turn<'_, Reservations>,
-    request: SettleBookings,
-) -> Result<AccountEntry, Refusal> {
+#[group::handler]
+fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
     let entry = companies::settlements::settle(turn, request)?;
     follow(turn, &entry);
     Ok(entry)
 }
 
 /// Reverses an entry of an account, which may be a settlement.
-pub(crate) fn reverse(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReverseCompanyPayment,
-) -> Result<AccountEntry, Refusal> {
+#[group::handler]
+fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> Result<AccountEntry, Refusal> {
     let last = last_entry(turn, request.company).map_or(0, |(number, _)| number);
     let reversal = companies::payments::reverse(turn, request)?;
     if reversal.number > last {
@@ -30,7 +25,7 @@ pub(crate) fn reverse(
 }
 
 /// Called once for each new entry that can be a settlement, or the reversal of one.
-pub(crate) fn follow(turn: &mut Turn<'_, Reservations>, entry: &AccountEntry) {
+pub(crate) fn follow(turn: &mut Turn<'_>, entry: &AccountEntry) {
     let AccountItem::Settlement { bookings } = &entry.item else { return };
     let sign = if entry.cancels.is_some() { -1 } else { 1 };
     for item in bookings {

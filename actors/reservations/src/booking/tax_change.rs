@@ -4,12 +4,12 @@
 //! batch. Offers from before the change still have the former taxes, so a reservation is checked again whenever it gets new nights.
 
 use contracts::reservations::{
-    FolioItem, OFFER_SECS, RETAXED_SHOWN, Refusal, Reservation, RetaxedReservation, Status, TaxPreview,
-    TaxProgress,
+    FolioItem, GetTaxProgress, OFFER_SECS, PreviewTaxes, RETAXED_SHOWN, Refusal, Reservation,
+    RetaxedReservation, Status, TaxPreview, TaxProgress,
 };
 use contracts::{scope, staff_may};
-use domain::{Date, Hotel, HotelId, ReservationId};
-use group::{Turn, View};
+use domain::{Date, HotelId, ReservationId};
+use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::lists::booking_index::{BY_CHECK_IN, BookingListRow};
@@ -19,7 +19,7 @@ use crate::folio::Posting;
 use crate::hotel::queries;
 use crate::indexes::BOOKING_LIST;
 use crate::state::{HOTELS, RESERVATIONS, TAX_CHANGES, TaxChange, Timer};
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, access, clock, zone};
 
 /// The rows of the index that one turn reads.
 const ROWS_MAX: usize = 100;
@@ -29,7 +29,7 @@ const LINES_MAX: usize = 200;
 const LINES_OF_RESERVATION: usize = 6;
 
 /// Checks the next batch, unless the taxes have changed again since this version of the hotel.
-pub(crate) fn retax_next(turn: &mut Turn<'_, Reservations>, id: HotelId, version: u32) {
+pub(crate) fn retax_next(turn: &mut Turn<'_>, id: HotelId, version: u32) {
     let Some(mut change) = turn.get(&TAX_CHANGES, &id).filter(|change| change.version == version) else {
         return;
     };
@@ -66,7 +66,7 @@ pub(crate) fn retax_next(turn: &mut Turn<'_, Reservations>, id: HotelId, version
 /// Gives a reservation that is being saved the present taxes, if the timer may have missed it: it was a hold or cancelled, had a pending
 /// change, or has just got nights at the price of an earlier offer.
 pub(super) fn catch_up(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     before: Option<&Reservation>,
     reservation: &mut Reservation,
     now: Timestamp,
@@ -89,13 +89,18 @@ pub(super) fn catch_up(
 }
 
 /// Makes [`catch_up`] check the reservations that another server has made until `now`, because its changes of taxes are not transferred.
-pub(super) fn expect_former_taxes(turn: &mut Turn<'_, Reservations>, hotel: HotelId, now: Timestamp) {
+pub(super) fn expect_former_taxes(turn: &mut Turn<'_>, hotel: HotelId, now: Timestamp) {
     let complete = TaxChange { version: 0, saved_at: now, after: None, changed: 0 };
     let change = turn.get(&TAX_CHANGES, &hotel).unwrap_or(complete);
     turn.put(&TAX_CHANGES, &hotel, &TaxChange { saved_at: now.max(change.saved_at), ..change });
 }
 
-pub(crate) fn preview(view: &View<'_>, caller: &Principal, hotel: &Hotel) -> Result<TaxPreview, Refusal> {
+#[group::handler]
+fn preview(
+    view: &View<'_>,
+    caller: &Principal,
+    PreviewTaxes { hotel, .. }: &PreviewTaxes,
+) -> Result<TaxPreview, Refusal> {
     access::require(caller, hotel.id, scope::HOTEL_WRITE)?;
     let today = queries::business_date(view, &queries::hotel(view, hotel.id)?.hotel);
     let posting = Posting::on(clock::now_in(view, hotel.id), today);
@@ -118,8 +123,8 @@ pub(crate) fn preview(view: &View<'_>, caller: &Principal, hotel: &Hotel) -> Res
     Ok(preview)
 }
 
-pub(crate) fn progress(view: &View<'_>, caller: &Principal, hotel: HotelId) -> Result<TaxProgress, Refusal> {
-    access::require(caller, hotel, scope::HOTEL_READ)?;
+#[group::handler]
+fn progress(view: &View<'_>, GetTaxProgress { hotel, .. }: GetTaxProgress) -> Result<TaxProgress, Refusal> {
     let today = queries::business_date(view, &queries::hotel(view, hotel)?.hotel);
     let Some(change) = view.get(&TAX_CHANGES, &hotel) else { return Ok(TaxProgress::default()) };
     let remaining = change.after.map_or(0, |after| open_after(view, hotel, after, today).len());

@@ -4,21 +4,18 @@
 use contracts::reservations::{
     BookingLink, DetailsChange, InvalidField, Refusal, Reservation, Status, TimelineEvent, UpdateReservation,
 };
-use group::Turn;
 
 use super::check_guest_name;
 use super::links::replace_link;
-use super::{find_expected, mail_guest, record, require_guest, save};
-use crate::{Occasion, Reservations, clock};
+use super::{mail_guest, record, require_guest, save};
+use crate::{Occasion, Turn, frame};
 
 /// How often a confirmed reservation's email address can change: enough for typos, too few for sending spam.
 const EMAIL_CHANGES_MAX: u32 = 3;
 
-pub(crate) fn update(
-    turn: &mut Turn<'_, Reservations>,
-    mut request: UpdateReservation,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn update(turn: &mut Turn<'_>, mut request: UpdateReservation) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     require_guest(&reservation)?;
     if let Some(guest) = &mut request.guest {
         super::partner::keep_withheld(turn.caller(), &reservation, guest);
@@ -82,7 +79,6 @@ pub(crate) fn update(
             .for_each(|stay| stay.guest_name.clone_from(&name));
     }
     if reservation != before {
-        let now = clock::now(turn, reservation.hotel);
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
             super::dues::credit::audit_new_address(turn, &reservation);

@@ -8,10 +8,9 @@ use contracts::reservations::{
     AdjustmentTotal, CashEntry, CashKind, EntryKind, FolioItem, FolioLine, ListAdjustments, ListedAdjustment,
     Nights, Origin, Refusal, Reservation,
 };
-use contracts::scope;
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, ReservationId};
 use group::View;
-use protocol::{Principal, Timestamp};
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::Books;
@@ -19,7 +18,7 @@ use super::state::{CASH_DAYS, CASH_ENTRIES, REVERSED_SALES, SALES};
 use crate::indexes::ADJUSTMENTS;
 use crate::inventory::calendar::check_bounds;
 use crate::state::{ACCOUNT_ENTRIES, COMPANY_PAYMENTS, HOTELS};
-use crate::{access, zone};
+use crate::zone;
 
 /// The hotel, the time of the posting, the reservation, and the number of the line.
 pub(crate) type AdjustmentKey = (HotelId, Timestamp, ReservationId, u32);
@@ -35,13 +34,9 @@ pub(crate) struct AdjustmentRow {
     test_bank: Option<BankMode>,
 }
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListAdjustments,
-) -> Result<AdjustmentPage, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, request: &ListAdjustments) -> Result<AdjustmentPage, Refusal> {
     let ListAdjustments { hotel, days, after, with_totals, .. } = *request;
-    access::require(caller, hotel, scope::BOOKS_READ)?;
     check_bounds(days)?;
     let hotel = view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let books = Books::in_view(view, &hotel);

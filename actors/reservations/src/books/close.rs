@@ -3,14 +3,13 @@
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{ClosedDay, Figures, JournalRow, LedgerAccount, Measure, Room};
 use domain::{Date, Hotel, HotelId};
-use group::Turn;
 
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, Sealing};
 use super::{Books, cash_book, corrections, days, first_pick_up_day, hotel_of, issued, restart};
 use crate::clock::HotelClock;
 use crate::events::publish;
 use crate::inventory::calendar::Calendar;
-use crate::{Reservations, room_state, zone};
+use crate::{Turn, room_state, zone};
 
 /// The rows that one turn reads, so that holds go on between the turns of a large day.
 const ROWS_MAX: usize = 500;
@@ -18,7 +17,7 @@ const ROWS_MAX: usize = 500;
 const ROWS_OF_DAY: usize = 10;
 
 /// Does the next part of the work that is due, and returns its size in rows.
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) -> usize {
     if !turn.has(&BOOKS, &hotel) {
         return 0;
     }
@@ -41,7 +40,7 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
     rows
 }
 
-fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+fn seal(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let hotel = hotel_of(turn, books.hotel);
     let rooms = room_state::closed_from(turn, hotel.id, books.sealing.date);
     let mut done = 0;
@@ -75,7 +74,7 @@ fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
 }
 
 /// The figures of the day that is being sealed, with the rooms that its night has had, and the corrections that were made on it.
-fn statistics(turn: &Turn<'_, Reservations>, books: &Books, hotel: &Hotel, rooms: &[Room]) -> Figures {
+fn statistics(turn: &Turn<'_>, books: &Books, hotel: &Hotel, rooms: &[Room]) -> Figures {
     let date = books.sealing.date;
     let mut day = [(date, turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default())];
     days::add_rooms(&mut day, hotel, rooms, &|room_type| Calendar::of_turn(turn, room_type, date, date));
@@ -91,7 +90,7 @@ fn statistics(turn: &Turn<'_, Reservations>, books: &Books, hotel: &Hotel, rooms
 
 impl Books {
     /// Adds the next rows of the day that is being sealed to its hash, and to the balances of its month.
-    pub fn seal_rows(&mut self, turn: &mut Turn<'_, Reservations>, rows: &[JournalRow]) {
+    pub fn seal_rows(&mut self, turn: &mut Turn<'_>, rows: &[JournalRow]) {
         let month = first_of_month(self.sealing.date);
         let key = self.day_key(month);
         if rows.is_empty() && turn.has(&BALANCES, &key) {
@@ -107,7 +106,7 @@ impl Books {
     }
 
     /// Ends the sealing of a day, after its last [rows](Self::seal_rows). The caller stores the books.
-    pub fn seal_day(&mut self, turn: &mut Turn<'_, Reservations>, day: &ClosedDay) {
+    pub fn seal_day(&mut self, turn: &mut Turn<'_>, day: &ClosedDay) {
         let key = self.day_key(day.seal.date);
         turn.remove(&OPEN_DAYS, &key);
         turn.put(&CLOSED_DAYS, &key, day);

@@ -5,14 +5,13 @@
 
 use contracts::reservations::{Figures, Measure, Statistic};
 use domain::Date;
-use group::Turn;
 
 use super::Books;
 use super::state::PAST_DAYS;
-use crate::Reservations;
+use crate::Turn;
 
 /// Enters the difference in a reservation's figures for a closed night.
-pub(super) fn enter(turn: &mut Turn<'_, Reservations>, books: &Books, night: Date, difference: &Figures) {
+pub(super) fn enter(turn: &mut Turn<'_>, books: &Books, night: Date, difference: &Figures) {
     // A stay has one number of guests and one country. When they change, its earlier nights stay as they were.
     let has_other_rooms = difference.0.keys().any(|measure| matches!(measure, Measure::RoomsSold { .. }));
     let mut corrections = Figures::default();

@@ -1,21 +1,14 @@
 //! Reads the accounts of all companies, for the debtors of a DATEV batch.
 
 use contracts::reservations::{ACCOUNT_ENTRY_PAGE_MAX, AccountEntryPage, ListAccountEntries, Refusal};
-use contracts::scope;
 use group::View;
-use protocol::Principal;
 
 use super::Books;
-use crate::access;
 use crate::state::{ACCOUNT_ENTRIES, COMPANIES, ENTRIES_BY_DATE, HOTELS};
 
-pub(crate) fn list_entries(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListAccountEntries,
-) -> Result<AccountEntryPage, Refusal> {
+#[group::handler]
+fn list_entries(view: &View<'_>, request: &ListAccountEntries) -> Result<AccountEntryPage, Refusal> {
     let ListAccountEntries { hotel, days, after } = *request;
-    access::require(caller, hotel, scope::BOOKS_READ)?;
     let books = Books::in_view(view, &view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel);
     let mut keys = Vec::new();
     for ((_, company), _) in view.scan(&COMPANIES, &(hotel,)) {

@@ -10,12 +10,11 @@
 
 use contracts::payments::ResumeReceipts;
 use domain::HotelId;
-use group::Turn;
 use protocol::{LostPeriod, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::state::{HELD_CHARGES, HOTEL_LOSSES, LOSSES};
-use crate::Reservations;
+use crate::Turn;
 use crate::clock::{self, plus_millis};
 use crate::state::Timer;
 
@@ -105,33 +104,33 @@ impl Losses {
 }
 
 /// See [`Losses::days_open_until`].
-pub(super) fn days_open_until(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Timestamp> {
+pub(super) fn days_open_until(turn: &Turn<'_>, hotel: HotelId) -> Option<Timestamp> {
     let losses = turn.get(&LOSSES, &0)?;
     losses.days_open_until(turn.get(&HOTEL_LOSSES, &hotel).unwrap_or_default(), clock::now(turn, hotel))
 }
 
 /// The losses of the shard, and how far a hotel has dealt with them.
-pub(crate) fn of_hotel(turn: &Turn<'_, Reservations>, hotel: HotelId) -> (Losses, HotelLosses) {
+pub(crate) fn of_hotel(turn: &Turn<'_>, hotel: HotelId) -> (Losses, HotelLosses) {
     (turn.get(&LOSSES, &0).unwrap_or_default(), turn.get(&HOTEL_LOSSES, &hotel).unwrap_or_default())
 }
 
-pub(crate) fn charges_wait(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(crate) fn charges_wait(turn: &Turn<'_>, hotel: HotelId) -> bool {
     let (losses, own) = of_hotel(turn, hotel);
     losses.holds_charges(own)
 }
 
-pub(crate) fn numbers_wait(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(crate) fn numbers_wait(turn: &Turn<'_>, hotel: HotelId) -> bool {
     let (losses, own) = of_hotel(turn, hotel);
     losses.holds_numbers(own)
 }
 
 /// A number that grows whenever the hotel's documents must begin a series.
-pub(crate) fn series(turn: &Turn<'_, Reservations>, hotel: HotelId) -> u32 {
+pub(crate) fn series(turn: &Turn<'_>, hotel: HotelId) -> u32 {
     turn.series() + of_hotel(turn, hotel).1.series
 }
 
 /// Begins a series of numbers, if they wait.
-pub(crate) fn renumber(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn renumber(turn: &mut Turn<'_>, hotel: HotelId) {
     let (losses, own) = of_hotel(turn, hotel);
     if losses.holds_numbers(own) {
         let own = HotelLosses { renumbered_until: losses.doubted_until, series: own.series + 1, ..own };
@@ -140,12 +139,12 @@ pub(crate) fn renumber(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     }
 }
 
-pub(crate) fn resume_receipts(turn: &mut Turn<'_, Reservations>, hotel: HotelId, until: Timestamp) {
+pub(crate) fn resume_receipts(turn: &mut Turn<'_>, hotel: HotelId, until: Timestamp) {
     turn.emit(hotel.0, ResumeReceipts { hotel, until, series: of_hotel(turn, hotel).1.series });
 }
 
 /// The days no longer stay open. If nobody has answered for a gap, a series begins, and the charges that have waited become tasks.
-pub(super) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(super) fn expire(turn: &mut Turn<'_>, hotel: HotelId) {
     if !charges_wait(turn, hotel) {
         return;
     }
@@ -160,7 +159,7 @@ pub(super) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 /// Closes the lost periods so far for one hotel. Returns whether it had any.
-pub(crate) fn close(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(crate) fn close(turn: &mut Turn<'_>, hotel: HotelId) -> bool {
     let (losses, own) = of_hotel(turn, hotel);
     let Some(period) = losses.open_for(own) else { return false };
     turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { closed_until: period.until, ahead_millis: 0, ..own });

@@ -32,7 +32,6 @@ use contracts::reservations::{
     PaymentKind, Reservation, Subject,
 };
 use domain::{Date, Hotel, HotelId, ReservationId};
-use group::Turn;
 use protocol::Timestamp;
 
 use self::posted::PostedFigures;
@@ -40,7 +39,7 @@ pub(crate) use self::state::Books;
 use self::state::{BOOKS, JOURNAL, OPEN_DAYS, PAST_DAYS, POSTED, Sealing};
 use crate::clock::HotelClock;
 use crate::state::{BANK, HOTELS, Timer, period};
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
 /// The number of the rules by which [`reservation`] derives figures. A release that changes them raises it. The books of each hotel then
 /// [repair](restart::repair_next) their reservations, from their next posting or the end of their open day.
@@ -69,7 +68,7 @@ pub(crate) enum Entering {
 
 /// Enters the change of a reservation. `is_transferred`: it comes from another server.
 pub(crate) fn update(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &Reservation,
     is_transferred: bool,
@@ -91,7 +90,7 @@ pub(crate) fn update(
 
 impl Books {
     /// The books as they are now: of the present bank, and with the right day open. A hotel's first posting opens them.
-    pub fn current(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Self {
+    pub fn current(turn: &mut Turn<'_>, hotel: HotelId) -> Self {
         let stored = turn.get(&BOOKS, &hotel);
         let bank = turn.get(&BANK, &0);
         let now = HotelClock::of(turn, hotel).now;
@@ -149,7 +148,7 @@ impl Books {
 
     /// Opens the hotel's business date, unless a later day is open already or days stay open after a loss, and sets the timer for its
     /// end. The caller stores the books.
-    pub fn follow_clock(&mut self, turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
+    pub fn follow_clock(&mut self, turn: &mut Turn<'_>, hotel: &Hotel) {
         let zone = zone::in_turn(turn, &hotel.time_zone);
         let now = HotelClock::of(turn, hotel.id).now;
         let open_until = losses::days_open_until(turn, hotel.id);
@@ -179,7 +178,7 @@ impl Books {
     }
 
     /// Sets a timer, by the hotel's clock. Earlier ones then find nothing to do.
-    pub fn wake_at(&mut self, turn: &mut Turn<'_, Reservations>, at: Timestamp) {
+    pub fn wake_at(&mut self, turn: &mut Turn<'_>, at: Timestamp) {
         self.wakes_at = at;
         HotelClock::of(turn, self.hotel).schedule(
             turn,
@@ -189,7 +188,7 @@ impl Books {
         );
     }
 
-    pub fn store(&self, turn: &mut Turn<'_, Reservations>) {
+    pub fn store(&self, turn: &mut Turn<'_>) {
         turn.put(&BOOKS, &self.hotel, self);
     }
 
@@ -199,20 +198,14 @@ impl Books {
     }
 
     /// Enters all figures of an origin, less those that were posted for it. Its postings balance for each subject and date.
-    pub fn enter(
-        &mut self,
-        turn: &mut Turn<'_, Reservations>,
-        origin: Origin,
-        figures: Dated,
-        entering: Entering,
-    ) {
+    pub fn enter(&mut self, turn: &mut Turn<'_>, origin: Origin, figures: Dated, entering: Entering) {
         self.enter_by(turn, origin, figures, entering, &|_| None);
     }
 
     /// [`Self::enter`], with the person who has handled the cash of each subject.
     fn enter_by(
         &mut self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         origin: Origin,
         mut figures: Dated,
         entering: Entering,
@@ -297,14 +290,7 @@ impl Books {
         )
     }
 
-    fn add_to_day(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        date: Date,
-        added: JournalRow,
-        night: Figures,
-        recent: Date,
-    ) {
+    fn add_to_day(&self, turn: &mut Turn<'_>, date: Date, added: JournalRow, night: Figures, recent: Date) {
         let day_key = (self.hotel, self.series, date);
         let mut day = turn.get(&OPEN_DAYS, &day_key).unwrap_or_default();
         day.0.retain(|measure, _| !matches!(measure, Measure::PickUp { day } if *day < recent));
@@ -333,7 +319,7 @@ impl Books {
     /// Enters a new payment of a company, a refund, a write-off, or the reversal of one. `date` is the business date of its posting.
     pub fn enter_company_payment(
         &mut self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         entry: &AccountEntry,
         date: Date,
         entering: Entering,
@@ -386,6 +372,6 @@ const fn first_pick_up_day(now: Timestamp) -> Date {
     period::day(now).plus_days(1 - PICK_UP_DAYS as i32)
 }
 
-fn hotel_of(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Hotel {
+fn hotel_of(turn: &Turn<'_>, hotel: HotelId) -> Hotel {
     turn.get(&HOTELS, &hotel).expect("a hotel is never removed").hotel
 }

@@ -51,11 +51,8 @@ fn books(view: &View<'_>, caller: &Principal, id: HotelId) -> Result<Books, Refu
     }
 }
 
-pub(crate) fn get_journal(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetJournal,
-) -> Result<JournalPage, Refusal> {
+#[group::handler]
+fn get_journal(view: &View<'_>, caller: &Principal, request: &GetJournal) -> Result<JournalPage, Refusal> {
     let books = books(view, caller, request.hotel)?;
     let last = request.days.to.min(if request.with_open_day {
         books.open_day
@@ -85,7 +82,8 @@ pub(crate) fn get_journal(
     Ok(JournalPage { books: books.status(), items, next })
 }
 
-pub(crate) fn list_closed_days(
+#[group::handler]
+fn list_closed_days(
     view: &View<'_>,
     caller: &Principal,
     request: &ListClosedDays,
@@ -97,7 +95,8 @@ pub(crate) fn list_closed_days(
     Ok(ClosedDays { books: books.status(), items: items.collect() })
 }
 
-pub(crate) fn get_day_chain(
+#[group::handler]
+fn get_day_chain(
     view: &View<'_>,
     caller: &Principal,
     request: &GetDayChain,
@@ -128,11 +127,8 @@ pub(crate) fn get_day_chain(
     Ok(page)
 }
 
-pub(crate) fn get_balances(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetBalances,
-) -> Result<Balances, Refusal> {
+#[group::handler]
+fn get_balances(view: &View<'_>, caller: &Principal, request: &GetBalances) -> Result<Balances, Refusal> {
     let books = books(view, caller, request.hotel)?;
     let limit = (request.limit as usize).clamp(1, LEDGER_PAGE_MAX);
     let mut accounts = Vec::new();

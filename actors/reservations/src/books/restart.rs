@@ -4,18 +4,17 @@
 use contracts::payments::BankMode;
 use contracts::reservations::{CurrencyUse, Origin, Refusal, Reservation};
 use domain::{Hotel, HotelId, ReservationId};
-use group::Turn;
 
 use super::state::BOOKS;
 use super::{Books, Entering, reservation};
 use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, RESERVATIONS, TEST_CLOCKS, Timer};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// The rows that one turn reads.
 const BATCH: usize = 100;
 
 /// Stores and returns the books that follow the `earlier` ones.
-pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, earlier: Option<&Books>) -> Books {
+pub(crate) fn begin(turn: &mut Turn<'_>, hotel: &Hotel, earlier: Option<&Books>) -> Books {
     let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
     let series = earlier.map_or(0, |earlier| earlier.series + 1);
     let mut books = Books::empty(hotel, series, turn.get(&BANK, &0), today);
@@ -34,7 +33,7 @@ pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, earlier: O
 }
 
 /// Enters the next reservations in new books, and returns how many it has read. The caller stores the books.
-pub(super) fn enter_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+pub(super) fn enter_next(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let Some(after) = books.entering else { return 0 };
     let (batch, next) = batch_after(turn, books.hotel, after);
     books.entering = next;
@@ -49,7 +48,7 @@ pub(super) fn enter_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -
 }
 
 /// Posts what the next reservations lack by the present derivation, and returns how many it has read. The caller stores the books.
-pub(super) fn repair_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+pub(super) fn repair_next(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let Some(after) = books.repairing else { return 0 };
     let (batch, next) = batch_after(turn, books.hotel, after);
     books.repairing = next;
@@ -63,7 +62,7 @@ pub(super) fn repair_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) 
 
 /// The next reservations in a hotel's slot, and the last of them if more may follow.
 fn batch_after(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     after: ReservationId,
 ) -> (Vec<(ReservationId, Reservation)>, Option<ReservationId>) {
@@ -73,7 +72,7 @@ fn batch_after(
 }
 
 /// The bank has changed: the books after those of this hotel follow it.
-pub(crate) fn follow_bank(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+pub(crate) fn follow_bank(turn: &mut Turn<'_>, after: HotelId) {
     let batch = turn.scan_after(&BOOKS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {
         turn.schedule(turn.now(), Timer::FollowBank(*last));
@@ -84,7 +83,7 @@ pub(crate) fn follow_bank(turn: &mut Turn<'_, Reservations>, after: HotelId) {
 }
 
 /// Refuses another currency for books that are not tests, once closed days have entries.
-pub(crate) fn check_currency(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+pub(crate) fn check_currency(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
     let Some(books) = turn.get(&BOOKS, &hotel) else { return Ok(()) };
     let first = turn.scan(&super::state::JOURNAL, &(hotel, books.series), 1).pop();
     if first.is_some_and(|((_, _, date, ..), _)| date < books.open_day)
@@ -96,7 +95,7 @@ pub(crate) fn check_currency(turn: &Turn<'_, Reservations>, hotel: HotelId) -> R
 }
 
 /// The hotel is about to be written as `after`. The days that are over close by its settings so far.
-pub(crate) fn follow_hotel(turn: &mut Turn<'_, Reservations>, before: &Hotel, after: &Hotel) {
+pub(crate) fn follow_hotel(turn: &mut Turn<'_>, before: &Hotel, after: &Hotel) {
     if !turn.has(&BOOKS, &after.id) {
         return;
     }

@@ -9,26 +9,22 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{CompanyId, Hotel, HotelId, RatePlanId};
-use group::Turn;
 use protocol::Urgency;
 
 use crate::state::{COMPANIES, COMPANY_CODES, HOTELS};
-use crate::{Reservations, access, clock, events};
+use crate::{Turn, access, clock, events};
 
 /// DATEV's debtors have the numbers 10000 to 69999. The first is often a collective account.
 const FIRST_DEBTOR: u32 = 10_001;
 
-pub(crate) fn create(turn: &mut Turn<'_, Reservations>, request: CreateCompany) -> Result<Company, Refusal> {
+#[group::handler]
+pub(crate) fn create(turn: &mut Turn<'_>, request: CreateCompany) -> Result<Company, Refusal> {
     access::require(turn.caller(), request.hotel, scope::BILLING_WRITE)?;
     add(turn, request.hotel, request.details)
 }
 
 /// Adds a company. The caller's rights must already be checked.
-pub(crate) fn add(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    details: CompanyDetails,
-) -> Result<Company, Refusal> {
+pub(crate) fn add(turn: &mut Turn<'_>, hotel: HotelId, details: CompanyDetails) -> Result<Company, Refusal> {
     check(turn, hotel, &details, None)?;
     check_count(turn, hotel)?;
     // No writes above this line, no refusals below it.
@@ -38,7 +34,7 @@ pub(crate) fn add(
 }
 
 /// Adds the portal of a reservation, unless the hotel has it. A booking is never refused, so the limit on companies does not apply.
-pub(crate) fn add_portal(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, reservation: &Reservation) {
+pub(crate) fn add_portal(turn: &mut Turn<'_>, hotel: &Hotel, reservation: &Reservation) {
     let Some(id) = reservation.portal().filter(|id| !turn.has(&COMPANIES, &(hotel.id, *id))) else { return };
     let details = CompanyDetails {
         name: reservation.origin.source.name().to_owned(),
@@ -52,7 +48,7 @@ pub(crate) fn add_portal(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, reser
 }
 
 /// Imports a company from another server. Its id must be new here.
-pub(crate) fn import(turn: &mut Turn<'_, Reservations>, company: Company) -> Result<(), Refusal> {
+pub(crate) fn import(turn: &mut Turn<'_>, company: Company) -> Result<(), Refusal> {
     // Its list can include rate plans that were removed on that server.
     let before = CompanyDetails { code: None, ..company.details.clone() };
     check(turn, company.hotel, &company.details, Some(&before))?;
@@ -64,16 +60,16 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, company: Company) -> Res
     Ok(())
 }
 
-fn check_count(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+fn check_count(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
     if turn.scan(&COMPANIES, &(hotel,), COMPANIES_MAX).len() == COMPANIES_MAX {
         return Err(CompanyRefusal::TooMany { max: COMPANIES_MAX as u32 }.into());
     }
     Ok(())
 }
 
-pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) -> Result<Company, Refusal> {
+#[group::handler]
+fn update(turn: &mut Turn<'_>, request: UpdateCompany) -> Result<Company, Refusal> {
     let UpdateCompany { hotel, company, mut details, expect } = request;
-    access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
     let before = super::find(turn, hotel, company)?;
     access::require_version(before.version, expect)?;
     details.debtor_number = details.debtor_number.or(before.details.debtor_number);
@@ -92,7 +88,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) 
 
 /// Checks the rules that depend on the hotel. The `CompanyDetails` type has already validated each value.
 fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     details: &CompanyDetails,
     before: Option<&CompanyDetails>,
@@ -117,7 +113,7 @@ fn check(
     Ok(())
 }
 
-fn write(turn: &mut Turn<'_, Reservations>, mut company: Company) -> Company {
+fn write(turn: &mut Turn<'_>, mut company: Company) -> Company {
     let Company { id, hotel, version, updated_at, .. } = company;
     if company.details.debtor_number.is_none() {
         let others = turn.scan(&COMPANIES, &(hotel,), usize::MAX);

@@ -8,7 +8,6 @@ use contracts::reservations::{
     Refusal, STATEMENT_ROWS_MAX,
 };
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::counts;
@@ -17,7 +16,7 @@ use crate::state::{
     ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS, INVOICES, INVOICES_BY_CHANGE,
     LAST_ACCOUNT_ENTRY, OPEN_ITEMS,
 };
-use crate::{Reservations, clock, events, zone};
+use crate::{Turn, clock, events, zone};
 
 /// The account of a company during a turn.
 #[derive(Debug, Clone, Copy)]
@@ -35,7 +34,7 @@ pub(crate) struct Ledger {
 }
 
 impl Ledger {
-    pub fn of(turn: &Turn<'_, Reservations>, hotel: &Hotel, company: CompanyId) -> Self {
+    pub fn of(turn: &Turn<'_>, hotel: &Hotel, company: CompanyId) -> Self {
         let now = clock::now(turn, hotel.id);
         let time_zone = zone::in_turn(turn, &hotel.time_zone);
         Self {
@@ -66,7 +65,7 @@ impl Ledger {
     }
 
     /// An entry that can still be changed.
-    pub fn entry(self, turn: &Turn<'_, Reservations>, number: u32) -> Result<AccountEntry, Refusal> {
+    pub fn entry(self, turn: &Turn<'_>, number: u32) -> Result<AccountEntry, Refusal> {
         let entry = turn.get(&ACCOUNT_ENTRIES, &(self.company, number)).ok_or(CompanyRefusal::NoSuchEntry)?;
         if self.includes(entry.currency, entry.test_bank) {
             Ok(entry)
@@ -77,14 +76,14 @@ impl Ledger {
 
     /// The oldest open items: invoices and refunds if `sign` is 1, or payments with unallocated credit if it
     /// is -1.
-    pub fn open_items(self, turn: &Turn<'_, Reservations>, sign: i64) -> Vec<AccountEntry> {
+    pub fn open_items(self, turn: &Turn<'_>, sign: i64) -> Vec<AccountEntry> {
         let rows = turn.scan(&OPEN_ITEMS, &(self.hotel, self.company), STATEMENT_ROWS_MAX);
         let entries = rows.into_iter().filter_map(|((.., number), _)| self.entry(turn, number).ok());
         entries.filter(|entry| entry.amount.signum() == sign).take(ALLOCATIONS_MAX).collect()
     }
 
     /// The next entry. [Store](Self::store) it before making another, which would have the same number.
-    pub fn next(self, turn: &Turn<'_, Reservations>, item: AccountItem, amount: i64) -> AccountEntry {
+    pub fn next(self, turn: &Turn<'_>, item: AccountItem, amount: i64) -> AccountEntry {
         let (last, date) = last_entry(turn, self.company).unwrap_or((0, self.today));
         AccountEntry {
             company: self.company,
@@ -105,19 +104,14 @@ impl Ledger {
     }
 
     /// The write-offs that settle an entry, the latest first.
-    pub fn write_offs(self, turn: &Turn<'_, Reservations>, entry: &AccountEntry) -> Vec<AccountEntry> {
+    pub fn write_offs(self, turn: &Turn<'_>, entry: &AccountEntry) -> Vec<AccountEntry> {
         let others = entry.allocations.iter().rev().filter_map(|one| self.entry(turn, one.entry).ok());
         others.filter(|other| other.kind() == EntryKind::WriteOff).collect()
     }
 
     /// Offsets an entry against `others` of the opposite sign, in order, and stores them all. For example, a
     /// payment of 500 against invoices of 300 and 400 settles the first and leaves 200 open on the second.
-    pub fn settle(
-        self,
-        turn: &mut Turn<'_, Reservations>,
-        entry: &mut AccountEntry,
-        others: Vec<AccountEntry>,
-    ) {
+    pub fn settle(self, turn: &mut Turn<'_>, entry: &mut AccountEntry, others: Vec<AccountEntry>) {
         let mut changed = Vec::new();
         for mut other in others {
             let amount = entry.open().abs().min(other.open().abs());
@@ -139,7 +133,7 @@ impl Ledger {
     /// for its write-offs, which are reversed first.
     pub fn cancel(
         self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         mut entry: AccountEntry,
         item: AccountItem,
         reason: Option<String>,
@@ -154,12 +148,7 @@ impl Ledger {
     }
 
     /// [`Self::cancel`], using the prepared entry `next`, which has the opposite amount.
-    pub fn cancel_by(
-        self,
-        turn: &mut Turn<'_, Reservations>,
-        mut entry: AccountEntry,
-        next: AccountEntry,
-    ) -> AccountEntry {
+    pub fn cancel_by(self, turn: &mut Turn<'_>, mut entry: AccountEntry, next: AccountEntry) -> AccountEntry {
         let mut cancelling = AccountEntry { cancels: Some(entry.number), test_bank: entry.test_bank, ..next };
         self.store(turn, &mut cancelling);
         if let AccountItem::Document { counterpart, .. } = &mut entry.item {
@@ -178,7 +167,7 @@ impl Ledger {
     }
 
     /// Writes an entry with its indexes, and publishes it.
-    pub fn store(self, turn: &mut Turn<'_, Reservations>, entry: &mut AccountEntry) {
+    pub fn store(self, turn: &mut Turn<'_>, entry: &mut AccountEntry) {
         let Self { hotel, company, .. } = self;
         let key = (company, entry.number);
         let open_key = (hotel, company, entry.number);
@@ -220,19 +209,19 @@ impl Ledger {
 }
 
 /// The number and the date of the last entry of an account.
-pub(crate) fn last_entry(turn: &Turn<'_, Reservations>, company: CompanyId) -> Option<(u32, Date)> {
+pub(crate) fn last_entry(turn: &Turn<'_>, company: CompanyId) -> Option<(u32, Date)> {
     let number = turn.get(&LAST_ACCOUNT_ENTRY, &company)? as u32;
     turn.get(&ACCOUNT_ENTRIES, &(company, number)).map(|entry| (number, entry.date))
 }
 
 /// The account entry for a company's invoice or credit note. A document from another server has none until
 /// its entry is imported.
-pub(crate) fn entry_of(turn: &Turn<'_, Reservations>, invoice: InvoiceId) -> Option<AccountEntry> {
+pub(crate) fn entry_of(turn: &Turn<'_>, invoice: InvoiceId) -> Option<AccountEntry> {
     turn.get(&ACCOUNT_ENTRIES, &turn.get(&ENTRIES_BY_INVOICE, &invoice)?)
 }
 
 /// Removes the recipient of a company's document, with the names of all its guests and the descriptions of incidentals.
-pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
+pub(crate) fn anonymise(turn: &mut Turn<'_>, id: InvoiceId) {
     let Some(invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
         return;
     };
@@ -244,7 +233,7 @@ pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
     }
 }
 
-fn event(turn: &Turn<'_, Reservations>, hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
+fn event(turn: &Turn<'_>, hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
     let AccountEntry { company, currency, updated_at, .. } = *entry;
     match &entry.item {
         AccountItem::Document { document, due_on, paid, counterpart, .. } => {

@@ -15,12 +15,11 @@ pub(crate) mod write_offs;
 use contracts::payments::BankMode;
 use contracts::reservations::{Company, CompanyRefusal, Refusal};
 use domain::{CompanyId, HotelId};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::COMPANIES;
 
-pub(crate) fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, id: CompanyId) -> Result<Company, Refusal> {
+pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, id: CompanyId) -> Result<Company, Refusal> {
     turn.get(&COMPANIES, &(hotel, id)).ok_or(Refusal::Company(CompanyRefusal::NotFound))
 }
 

@@ -10,14 +10,13 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::text::is_line;
 use domain::{CompanyId, Hotel, HotelId, InvoiceId, Money};
-use group::Turn;
 
 use super::ledger::{Ledger, entry_of};
 use super::write_offs;
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
 use crate::money_log::audit;
 use crate::state::HOTELS;
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 const TOO_MANY: Refusal =
     Refusal::Company(CompanyRefusal::TooManyAllocations { max: ALLOCATIONS_MAX as u32 });
@@ -40,7 +39,7 @@ impl Settled {
     }
 
     /// Reverses the write-offs that a payment of `amount` covers, and returns the items to settle with it.
-    fn reopen(self, turn: &mut Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Vec<AccountEntry> {
+    fn reopen(self, turn: &mut Turn<'_>, ledger: Ledger, amount: i64) -> Vec<AccountEntry> {
         let excess = amount - self.open();
         let mut numbers: Vec<u32> = self.items.iter().map(|item| item.number).collect();
         for number in write_offs::recover(turn, ledger, self.write_offs, excess) {
@@ -52,16 +51,13 @@ impl Settled {
     }
 }
 
-pub(crate) fn record(
-    turn: &mut Turn<'_, Reservations>,
-    request: RecordCompanyPayment,
-) -> Result<AccountEntry, Refusal> {
+pub(crate) fn record(turn: &mut Turn<'_>, request: RecordCompanyPayment) -> Result<AccountEntry, Refusal> {
     record_for(turn, request, None)
 }
 
 /// [`record`], for a payment that settles the entry `first` before older ones.
 pub(super) fn record_for(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     request: RecordCompanyPayment,
     first: Option<u32>,
 ) -> Result<AccountEntry, Refusal> {
@@ -121,10 +117,8 @@ pub(super) fn record_for(
     Ok(payment)
 }
 
-pub(crate) fn allocate(
-    turn: &mut Turn<'_, Reservations>,
-    request: &AllocateCompanyPayment,
-) -> Result<AccountEntry, Refusal> {
+#[group::handler]
+fn allocate(turn: &mut Turn<'_>, request: &AllocateCompanyPayment) -> Result<AccountEntry, Refusal> {
     let (_, ledger) = open(turn, request.hotel, request.company)?;
     let mut payment = ledger.entry(turn, request.entry)?;
     if !matches!(payment.kind(), EntryKind::Payment | EntryKind::Refund | EntryKind::Settlement) {
@@ -140,10 +134,7 @@ pub(crate) fn allocate(
     Ok(payment)
 }
 
-pub(crate) fn reverse(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReverseCompanyPayment,
-) -> Result<AccountEntry, Refusal> {
+pub(crate) fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> Result<AccountEntry, Refusal> {
     let (hotel, ledger) = open_with(turn, request.hotel, request.company, scope::REFUNDS_WRITE)?;
     let entry = ledger.entry(turn, request.entry)?;
     if entry.document().is_some() || entry.cancels.is_some() {
@@ -164,17 +155,13 @@ pub(crate) fn reverse(
 }
 
 /// The hotel and the company's account, for a caller with billing rights.
-pub(crate) fn open(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    company: CompanyId,
-) -> Result<(Hotel, Ledger), Refusal> {
+pub(crate) fn open(turn: &Turn<'_>, hotel: HotelId, company: CompanyId) -> Result<(Hotel, Ledger), Refusal> {
     open_with(turn, hotel, company, scope::BILLING_WRITE)
 }
 
 /// The same for a caller with this scope.
 pub(super) fn open_with(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     company: CompanyId,
     scope: &str,
@@ -195,7 +182,7 @@ pub(super) fn checked_reason(reason: &str) -> Result<String, Refusal> {
 }
 
 /// The oldest payments with unallocated credit, if they cover a refund of `amount`.
-fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result<Vec<AccountEntry>, Refusal> {
+fn credits(turn: &Turn<'_>, ledger: Ledger, amount: i64) -> Result<Vec<AccountEntry>, Refusal> {
     let payments = ledger.open_items(turn, -1);
     if payments.iter().map(|payment| -payment.open()).sum::<i64>() >= amount {
         Ok(payments)
@@ -208,7 +195,7 @@ fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result
 
 /// The `named` invoices without duplicates, and their write-offs. If none are named, the oldest open items and bad debts.
 fn debts(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     ledger: Ledger,
     company: CompanyId,
     named: &[InvoiceId],

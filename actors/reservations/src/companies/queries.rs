@@ -25,16 +25,14 @@ pub(crate) fn require_reader(caller: &Principal, hotel: HotelId) -> Result<(), R
     access::require(caller, hotel, scope::INVOICES_READ)
 }
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetCompany) -> Result<Company, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetCompany) -> Result<Company, Refusal> {
     require_reader(caller, request.hotel)?;
     view.get(&COMPANIES, &(request.hotel, request.company)).ok_or(Refusal::Company(CompanyRefusal::NotFound))
 }
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListCompanies,
-) -> Result<Vec<Company>, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListCompanies) -> Result<Vec<Company>, Refusal> {
     require_reader(caller, request.hotel)?;
     let mut companies: Vec<_> =
         view.scan(&COMPANIES, &(request.hotel,)).map(|(_, company)| company).collect();
@@ -56,7 +54,8 @@ pub(super) fn hotel_of(
     Ok(hotel::queries::hotel(view, id)?.hotel)
 }
 
-pub(crate) fn get_entry(
+#[group::handler]
+fn get_entry(
     view: &View<'_>,
     caller: &Principal,
     request: &GetAccountEntry,
@@ -66,11 +65,8 @@ pub(crate) fn get_entry(
     found.ok_or(Refusal::Company(CompanyRefusal::NoSuchEntry))
 }
 
-pub(crate) fn get_account(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetAccount,
-) -> Result<Account, Refusal> {
+#[group::handler]
+fn get_account(view: &View<'_>, caller: &Principal, request: &GetAccount) -> Result<Account, Refusal> {
     let hotel = hotel_of(view, caller, request.hotel, request.company)?;
     let today = today(view, &hotel);
     let bank = view.get(&BANK, &0);
@@ -110,12 +106,8 @@ pub(crate) fn get_account(
     })
 }
 
-pub(crate) fn get_receivables(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetReceivables,
-) -> Result<Receivables, Refusal> {
-    access::require(caller, request.hotel, scope::INVOICES_READ)?;
+#[group::handler]
+fn get_receivables(view: &View<'_>, request: &GetReceivables) -> Result<Receivables, Refusal> {
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let today = today(view, &hotel);
     let bank = view.get(&BANK, &0);

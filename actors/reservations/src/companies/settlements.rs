@@ -4,20 +4,16 @@ use contracts::reservations::{
     AccountEntry, AccountItem, BookingItem, CompanyRefusal, INVOICED_BOOKINGS_MAX, Payout,
     RecordCompanyPayment, Refusal, SettleBookings,
 };
-use group::Turn;
 
 use super::payments;
-use crate::Reservations;
+use crate::Turn;
 use crate::state::RESERVATIONS;
 
 const NOTHING: Refusal =
     Refusal::Company(CompanyRefusal::NothingToSettle { max: INVOICED_BOOKINGS_MAX as u32 });
 
 /// A refusal of the payout discards the turn's writes.
-pub(crate) fn settle(
-    turn: &mut Turn<'_, Reservations>,
-    request: SettleBookings,
-) -> Result<AccountEntry, Refusal> {
+pub(crate) fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
     let SettleBookings { hotel, company, mut reservations, payout } = request;
     let (_, ledger) = payments::open(turn, hotel, company)?;
     reservations.sort_unstable();

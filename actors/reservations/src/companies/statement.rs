@@ -20,11 +20,8 @@ const TOO_LONG: Refusal =
     Refusal::Company(CompanyRefusal::PeriodTooLong { rows_max: STATEMENT_ROWS_MAX as u32 });
 
 /// Works backwards from the current balance, so that entries before the period need not be read.
-pub(crate) fn get_statement(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetStatement,
-) -> Result<Statement, Refusal> {
+#[group::handler]
+fn get_statement(view: &View<'_>, caller: &Principal, request: &GetStatement) -> Result<Statement, Refusal> {
     let GetStatement { hotel, company, period } = *request;
     let hotel = hotel_of(view, caller, hotel, company)?;
     check_bounds(period)?;
@@ -48,7 +45,8 @@ pub(crate) fn get_statement(
     Ok(Statement { currency: hotel.currency, opening_balance, entries })
 }
 
-pub(crate) fn get_commission(
+#[group::handler]
+fn get_commission(
     view: &View<'_>,
     caller: &Principal,
     request: &GetCommission,

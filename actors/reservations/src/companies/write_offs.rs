@@ -8,17 +8,14 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::pricing::allocate;
 use domain::{CompanyId, Percent};
-use group::Turn;
 
 use super::ledger::Ledger;
 use super::payments::{checked_reason, open_with};
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{BAD_DEBTS, INVOICES};
 
-pub(crate) fn write_off(
-    turn: &mut Turn<'_, Reservations>,
-    request: &WriteOffCompanyItem,
-) -> Result<AccountEntry, Refusal> {
+#[group::handler]
+fn write_off(turn: &mut Turn<'_>, request: &WriteOffCompanyItem) -> Result<AccountEntry, Refusal> {
     let (hotel, ledger) = open_with(turn, request.hotel, request.company, scope::REFUNDS_WRITE)?;
     let item = ledger.entry(turn, request.entry)?;
     let reason = request.reason.as_deref().map(checked_reason).transpose()?;
@@ -43,11 +40,7 @@ pub(crate) fn is_bad_debt(entry: &AccountEntry) -> bool {
 }
 
 /// A company's oldest bad debts.
-pub(super) fn bad_debts(
-    turn: &Turn<'_, Reservations>,
-    ledger: Ledger,
-    company: CompanyId,
-) -> Vec<AccountEntry> {
+pub(super) fn bad_debts(turn: &Turn<'_>, ledger: Ledger, company: CompanyId) -> Vec<AccountEntry> {
     let rows = turn.scan(&BAD_DEBTS, &(company,), ALLOCATIONS_MAX);
     rows.into_iter().filter_map(|((_, number), ())| ledger.entry(turn, number).ok()).collect()
 }
@@ -55,7 +48,7 @@ pub(super) fn bad_debts(
 /// Reverses the `write_offs` of debts, in order, as far as a payment's `excess` covers them. Returns the numbers of the items that are
 /// open again. If 100 was written off and 40 arrives, the write-off is reversed and one of 60 is posted, which leaves 40 to settle.
 pub(super) fn recover(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     ledger: Ledger,
     write_offs: Vec<AccountEntry>,
     mut excess: i64,
@@ -83,7 +76,7 @@ pub(super) fn recover(
 
 /// Writes off a positive `amount` of an open item.
 fn post(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     ledger: Ledger,
     item: AccountEntry,
     kind: WriteOffKind,
@@ -98,7 +91,7 @@ fn post(
 }
 
 /// Divides an amount among the VAT rates of an invoice, in proportion to their gross amounts. Other items have no rate.
-fn parts(turn: &Turn<'_, Reservations>, item: &AccountEntry, amount: i64) -> Vec<(Option<Percent>, i64)> {
+fn parts(turn: &Turn<'_>, item: &AccountEntry, amount: i64) -> Vec<(Option<Percent>, i64)> {
     let invoice = item.document().and_then(|document| turn.get(&INVOICES, &document.id));
     let vat = invoice.into_iter().flat_map(|invoice| invoice.content.vat);
     let (rates, gross): (Vec<_>, Vec<_>) =

@@ -11,19 +11,13 @@ use contracts::events::{
 use contracts::payments::BankMode;
 use contracts::reservations::{InvoiceContent, Invoiced, Payer, Reservation, Room, Status};
 use domain::{HotelId, Money};
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{BANK, HotelRow};
 
 /// Publishes a hotel's events, in order. `at` is the time at the hotel.
-pub(crate) fn publish(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    at: Timestamp,
-    changes: Vec<Change>,
-) {
+pub(crate) fn publish(turn: &mut Turn<'_>, hotel: HotelId, at: Timestamp, changes: Vec<Change>) {
     let is_test = turn.get(&BANK, &0).is_some_and(BankMode::is_test);
     turn.emit(hotel.0, Publish { changes, at, is_test });
 }

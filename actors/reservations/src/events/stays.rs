@@ -6,18 +6,17 @@ use std::collections::BTreeSet;
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{Reservation, Stay, StayStatus};
 use domain::{Date, ReservationId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::doors::{LocalTime, periods};
 use crate::clock::{self, HotelClock};
 use crate::state::{RESERVATIONS, ROOM_TYPES, ROOMS, Timer};
-use crate::{Reservations, events, zone};
+use crate::{Turn, events, zone};
 
 /// Publishes the stay events of a reservation that was written. They go in a separate message, because rooms
 /// are assigned only during the write.
 pub(crate) fn publish(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &Reservation,
     now: Timestamp,
@@ -62,11 +61,7 @@ pub(crate) fn publish(
 }
 
 /// The events for a reservation's stays that only staff can move, after one of them has got or lost a room by itself.
-pub(crate) fn of_assignment(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    now: Timestamp,
-) -> Vec<Change> {
+pub(crate) fn of_assignment(turn: &Turn<'_>, reservation: &Reservation, now: Timestamp) -> Vec<Change> {
     let is_fixed = |(stay, status): &(&Stay, StayStatus)| {
         *status == StayStatus::InHouse || (*status == StayStatus::Expected && stay.is_room_locked)
     };
@@ -78,11 +73,7 @@ pub(crate) fn of_assignment(
 }
 
 /// Sets a timer for each later day on which guests in the house move, unless the stored version `before` has set it.
-pub(crate) fn schedule_moves(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
+pub(crate) fn schedule_moves(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
     let days = |of: &Reservation| of.all_stays().flat_map(moving_days).collect::<BTreeSet<_>>();
     for date in days(after).difference(&before.map(days).unwrap_or_default()) {
         schedule(turn, after, *date);
@@ -90,7 +81,7 @@ pub(crate) fn schedule_moves(
 }
 
 /// Returns whether the day is still to come.
-fn schedule(turn: &mut Turn<'_, Reservations>, of: &Reservation, date: Date) -> bool {
+fn schedule(turn: &mut Turn<'_>, of: &Reservation, date: Date) -> bool {
     let clock = HotelClock::of(turn, of.hotel);
     let local = local_time(turn, of, clock.now);
     let begins_at = local.times.day_end.on(date, &local.zone);
@@ -101,7 +92,7 @@ fn schedule(turn: &mut Turn<'_, Reservations>, of: &Reservation, date: Date) -> 
 }
 
 /// Publishes the stays that still move on this date. The reservation does not change.
-pub(crate) fn announce_moves(turn: &mut Turn<'_, Reservations>, id: ReservationId, date: Date) {
+pub(crate) fn announce_moves(turn: &mut Turn<'_>, id: ReservationId, date: Date) {
     let Some(found) = turn.get(&RESERVATIONS, &id) else { return };
     // The hotel may have moved the end of its day.
     if schedule(turn, &found, date) {
@@ -129,13 +120,13 @@ fn are_same_rooms(one: &Stay, other: &Stay) -> bool {
     rooms(one) == rooms(other)
 }
 
-fn local_time(turn: &Turn<'_, Reservations>, of: &Reservation, now: Timestamp) -> LocalTime {
+fn local_time(turn: &Turn<'_>, of: &Reservation, now: Timestamp) -> LocalTime {
     let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
     LocalTime { times: facts.times, zone: zone::in_turn(turn, &facts.time_zone), now }
 }
 
 fn object(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     of: &Reservation,
     stay: (&Stay, StayStatus),
     shows_room: bool,

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 use contracts::events::Change;
 use contracts::reservations::{Invoiced, Reservation};
 use domain::InvoiceId;
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
 use crate::state::{INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES};
-use crate::{Reservations, events};
+use crate::{Turn, events};
 
 /// Increments the version of a changed reservation, and sets `updated_at`. `now` is the time at the hotel.
 pub(crate) fn next_version(reservation: &mut Reservation, now: Timestamp) {
@@ -24,7 +24,7 @@ pub(crate) fn next_version(reservation: &mut Reservation, now: Timestamp) {
 /// Publishes a new version, which the caller then stores. `before` is the stored version. To keep
 /// bookings cheap, all events go into one message with the `others`.
 pub(crate) fn publish(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
     others: Vec<Change>,
@@ -53,7 +53,7 @@ fn new_lines(known: usize, reservation: &mut Reservation, not_before: Timestamp)
 }
 
 fn changed_invoices(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
 ) -> Vec<Change> {
@@ -88,12 +88,7 @@ fn changed_invoices(
 }
 
 /// Updates [`OPEN_INVOICES`] with an invoice's outstanding amount.
-pub(crate) fn index_open_amount(
-    turn: &mut Turn<'_, Reservations>,
-    key: (domain::HotelId, u64),
-    id: InvoiceId,
-    open: i64,
-) {
+pub(crate) fn index_open_amount(turn: &mut Turn<'_>, key: (domain::HotelId, u64), id: InvoiceId, open: i64) {
     if open > 0 {
         turn.put(&OPEN_INVOICES, &key, &id);
     } else {

@@ -4,18 +4,16 @@ use contracts::reservations::{
     BookClosure, ClosureStay, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest,
     InvalidField, Nights, RecordReservations, Refusal, Reservation, Source,
 };
-use contracts::scope;
 use domain::StayDates;
-use group::Turn;
 
+use crate::Turn;
 use crate::booking::{external, find};
 use crate::inventory::calendar::check_bounds;
 use crate::state::{FEEDS, ROOMS};
-use crate::{Reservations, access};
 
-pub(crate) fn book(turn: &mut Turn<'_, Reservations>, request: BookClosure) -> Result<Reservation, Refusal> {
+#[group::handler]
+fn book(turn: &mut Turn<'_>, request: BookClosure) -> Result<Reservation, Refusal> {
     let BookClosure { hotel, feed, stay: ClosureStay { from, to, adults, amount } } = request;
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let feed = turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
     let room = turn.get(&ROOMS, &(hotel, feed.room)).ok_or(Refusal::NoSuchFeed)?;
     check_bounds(Nights { from, to })?;

@@ -4,7 +4,6 @@
 use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed, Room};
 use domain::{Date, HotelId};
-use group::Turn;
 
 use super::rules::{self, Moment};
 use super::{horizon, is_sold_out};
@@ -15,9 +14,10 @@ use crate::inventory::room_nights;
 use crate::rooms::segments::{self, Row};
 use crate::rooms::{assignment, closures};
 use crate::state::{FEEDS, HOTELS, ROOMS};
-use crate::{Reservations, chart_changes, clock, zone};
+use crate::{Turn, chart_changes, clock, zone};
 
-pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFeed) {
+#[group::handler]
+fn report(turn: &mut Turn<'_>, request: ReportFeed) {
     let ReportFeed { hotel, room, feed: id, channel, stale_at, reading, others } = request;
     if let Some((others, stored)) = others.zip(turn.get(&ROOMS, &(hotel, room))) {
         for feed in stored.feeds.into_iter().filter(|feed| *feed != id && !others.contains(feed)) {
@@ -48,7 +48,8 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFeed) {
     follow(turn, &room, &feed.nights.closed.without(&before).union(&opened), at.today);
 }
 
-pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, request: &ForgetFeed) {
+#[group::handler]
+fn forget(turn: &mut Turn<'_>, request: &ForgetFeed) {
     let ForgetFeed { hotel, feed: id } = *request;
     let Some(feed) = turn.get(&FEEDS, &(hotel, id)) else { return };
     let (Some(mut room), Some(at)) = (turn.get(&ROOMS, &(hotel, feed.room)), moment(turn, hotel)) else {
@@ -60,7 +61,7 @@ pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, request: &ForgetFeed) {
     follow(turn, &room, &feed.nights.closed, at.today);
 }
 
-fn moment(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Moment> {
+fn moment(turn: &Turn<'_>, hotel: HotelId) -> Option<Moment> {
     let hotel = turn.get(&HOTELS, &hotel)?.hotel;
     let zone = zone::in_turn(turn, &hotel.time_zone);
     let now = clock::now(turn, hotel.id);
@@ -69,13 +70,7 @@ fn moment(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Moment> {
     Some(Moment { now, today: hotel.times.business_date(&zone, now), next_night })
 }
 
-fn judge(
-    turn: &Turn<'_, Reservations>,
-    room: &Room,
-    feed: &mut FeedNights,
-    mut reading: FeedReading,
-    at: Moment,
-) {
+fn judge(turn: &Turn<'_>, room: &Room, feed: &mut FeedNights, mut reading: FeedReading, at: Moment) {
     reading.closed = reading.closed.within(horizon(at.today));
     let added = rules::added(feed, &reading.closed);
     let stays = stays_around(turn, room, &added);
@@ -93,7 +88,7 @@ fn judge(
 }
 
 /// The stays in a room from the first of these nights to the last.
-fn stays_around(turn: &Turn<'_, Reservations>, room: &Room, nights: &NightSet) -> Vec<Row> {
+fn stays_around(turn: &Turn<'_>, room: &Room, nights: &NightSet) -> Vec<Row> {
     nights
         .span()
         .map(|span| assignment::stays_in(turn, room, span.from, span.to.plus_days(1)))
@@ -101,7 +96,7 @@ fn stays_around(turn: &Turn<'_, Reservations>, room: &Room, nights: &NightSet) -
 }
 
 /// Recounts closures and reassigns rooms after the `changed` nights were closed or reopened.
-fn follow(turn: &mut Turn<'_, Reservations>, room: &Room, changed: &NightSet, today: Date) {
+fn follow(turn: &mut Turn<'_>, room: &Room, changed: &NightSet, today: Date) {
     if !changed.is_empty() {
         closures::recount(turn, room.hotel, room.id, Some(changed));
         assignment::fill_all(turn, room.hotel, room.room_type, today);

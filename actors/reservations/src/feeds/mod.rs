@@ -31,13 +31,15 @@ const fn horizon(today: Date) -> Nights {
     Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) }
 }
 
-pub(crate) fn get_zone(view: &View<'_>, request: &GetFeedZone) -> Result<FeedZone, Refusal> {
+#[group::handler]
+fn get_zone(view: &View<'_>, request: &GetFeedZone) -> Result<FeedZone, Refusal> {
     view.get(&ROOMS, &(request.hotel, request.room)).ok_or(Refusal::NoSuchRoom)?;
     let hotel = hotel(view, request.hotel)?.hotel;
     Ok(FeedZone { today: business_date(view, &hotel), time_zone: hotel.time_zone })
 }
 
-pub(crate) fn list_closures(
+#[group::handler]
+fn list_closures(
     view: &View<'_>,
     caller: &Principal,
     request: &ListClosures,

@@ -7,11 +7,10 @@ use contracts::reservations::{
     BusyPeriod, BusyPeriods, FeedKey, GetFeedKey, ListBusyPeriods, NightSet, Nights, RecordPublication,
     Refusal, Room,
 };
-use contracts::scope;
 use domain::RoomId;
-use group::{Turn, View};
+use group::View;
 use icalendar::{Component as _, Event, Property};
-use protocol::{Principal, Timestamp};
+use protocol::Timestamp;
 
 use super::{horizon, is_of_portal, is_sold_out, stays_on};
 use crate::booking::portal_pause;
@@ -20,15 +19,10 @@ use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
 use crate::rooms::{closures, segments, signature};
 use crate::state::{FEEDS, ROOMS};
-use crate::{Reservations, access};
+use crate::{Reservations, Turn};
 
-pub(crate) fn get_key(
-    service: &Reservations,
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetFeedKey,
-) -> Result<FeedKey, Refusal> {
-    access::require(caller, request.hotel, scope::FEEDS_READ)?;
+#[group::handler]
+fn get_key(service: &Reservations, view: &View<'_>, request: &GetFeedKey) -> Result<FeedKey, Refusal> {
     let room = view.get(&ROOMS, &(request.hotel, request.room)).ok_or(Refusal::NoSuchRoom)?;
     let key = service.links.tag(&key_parts(&room).each_ref().map(String::as_str));
     Ok(FeedKey { path: format!("/v1/hotels/{}/rooms/{}/calendar.ics?key={key}", room.hotel, room.id) })
@@ -38,7 +32,8 @@ fn key_parts(room: &Room) -> [String; 2] {
     [room.id.to_string(), room.feed_keys_replaced.to_string()]
 }
 
-pub(crate) fn list_busy_periods(
+#[group::handler]
+fn list_busy_periods(
     service: &Reservations,
     view: &View<'_>,
     request: &ListBusyPeriods,
@@ -102,7 +97,8 @@ pub(crate) fn list_busy_periods(
     Ok(BusyPeriods { periods, publication })
 }
 
-pub(crate) fn record_publication(turn: &mut Turn<'_, Reservations>, request: RecordPublication) {
+#[group::handler]
+fn record_publication(turn: &mut Turn<'_>, request: RecordPublication) {
     let key = (request.hotel, request.feed);
     let (Some(mut feed), Ok(now)) = (turn.get(&FEEDS, &key), signature(turn, request.hotel)) else { return };
     let state = &mut feed.nights;

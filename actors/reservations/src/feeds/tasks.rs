@@ -4,19 +4,18 @@
 use contracts::reservations::{
     DismissFeedTasks, FeedTask, FeedTaskKind, NightSet, Nights, Refusal, Room, StayStatus,
 };
-use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, Hotel, StayDates};
-use group::{Turn, View};
+use group::View;
 
 use super::{closed_rooms, horizon, is_of_portal, stays_on};
+use crate::Turn;
 use crate::feed_state::FeedState;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
 use crate::rooms::closures;
 use crate::rooms::segments::{self, Row};
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
-use crate::{Reservations, access};
 
 /// A hotel's feed tasks. `rooms` are its rooms that have feeds.
 pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
@@ -121,9 +120,9 @@ fn closed_twice(feed: &FeedState, feeds: &[FeedState]) -> NightSet {
     bookings(false).intersection(&feed.nights.doubtful).intersection(&bookings(true))
 }
 
-pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissFeedTasks) -> Result<(), Refusal> {
+#[group::handler]
+fn dismiss(turn: &mut Turn<'_>, request: &DismissFeedTasks) -> Result<(), Refusal> {
     let key = (request.hotel, request.feed);
-    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
     let mut feed = turn.get(&FEEDS, &key).ok_or(Refusal::NoSuchFeed)?;
     let room = turn.get(&ROOMS, &(request.hotel, feed.room)).ok_or(Refusal::NoSuchFeed)?;
     // No writes above this line, no refusals below it.

@@ -27,11 +27,10 @@ use contracts::reservations::{
     Stay, StayChange,
 };
 use domain::{BookedExtra, Date, TaxAmount};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::state::ROOM_TYPES;
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
 /// The number of lines that a folio can have beside those of its nights.
 pub(crate) const LINES_MAX: usize = 2000;
@@ -102,7 +101,7 @@ pub(crate) struct Posting {
 }
 
 impl Posting {
-    pub fn at(turn: &Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) -> Self {
+    pub fn at(turn: &Turn<'_>, reservation: &Reservation, now: Timestamp) -> Self {
         let facts = turn
             .get(&ROOM_TYPES, &reservation.room_type())
             .expect("a reservation's room type is never removed");

@@ -4,16 +4,15 @@
 use contracts::payments::{PaidOut, RefundPayment, RefundReason, RefundSums, WithdrawRefunds};
 use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation, Status};
 use domain::{HotelMethod, Money, PaymentId, ReservationId};
-use group::Turn;
 
 use super::Posting;
 use super::payment::{leave_to_staff, reduce_paid_at_hotel};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// Returns the overpayment of all payers, and orders the refund of the part that came by card. The rest stays credit until staff pays it
 /// out.
-pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> i64 {
+pub(crate) fn refund_overpayment(turn: &mut Turn<'_>, reservation: &mut Reservation) -> i64 {
     Posting::at(turn, reservation, clock::now(turn, reservation.hotel))
         .take_back_overpaid_shares(reservation);
     let overpaid = reservation.totals_by_payer().into_iter().filter(|(_, totals)| totals.refundable > 0);
@@ -25,12 +24,7 @@ pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation:
 /// Refunds that staff is making meanwhile come first. Suppose staff has just prepared to pay out a credit of 6 in cash, and a cancellation
 /// raises that credit to 106: the card gets 100. If the payout never follows, the 6 remain a task. On a card, staff's refund is part of the
 /// ordered total, so it is made once in either order.
-fn refund_payer(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    payer: Payer,
-    amount: i64,
-) -> i64 {
+fn refund_payer(turn: &mut Turn<'_>, reservation: &mut Reservation, payer: Payer, amount: i64) -> i64 {
     // Taxes and incidentals go back the way they came, which is often in cash.
     let mut tax_left = (-unpaid_at_hotel(reservation, payer)).clamp(0, amount);
     let stay_amount = amount - tax_left;
@@ -82,7 +76,7 @@ fn unpaid_at_hotel(reservation: &Reservation, payer: Payer) -> i64 {
 
 /// Orders a refund, so that `amount` of a payment is refunded in total.
 pub(crate) fn order(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: ReservationId,
     payment: PaymentId,
     amount: Money,
@@ -92,12 +86,7 @@ pub(crate) fn order(
 }
 
 /// Refunds a payment that is not due in full.
-pub(crate) fn reject(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    id: PaymentId,
-    amount: Money,
-) {
+pub(crate) fn reject(turn: &mut Turn<'_>, reservation: &mut Reservation, id: PaymentId, amount: Money) {
     let captured = amount.amount;
     let outcome = PaymentOutcome::Rejected;
     reservation.billing.payments.push(ReceivedPayment {
@@ -133,7 +122,7 @@ fn moved_away(payment: &ReceivedPayment, sums: RefundSums, paid_out: &[PaidOut])
 /// Keeps the amounts that wait for staff within the balances, before a reservation is saved.
 ///
 /// For example, a refund of 107 has failed, and the guest then dines for 150. The credit is used up, so the refund is not owed any more.
-pub(crate) fn follow_balances(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+pub(crate) fn follow_balances(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     let waits = |payment: &ReceivedPayment| payment.unexplained > 0 || payment.refunds.failed > 0;
     if reservation.folio.left_to_staff == 0 && !reservation.accepted_payments().any(waits) {
         return;

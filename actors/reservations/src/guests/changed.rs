@@ -9,7 +9,8 @@ use crate::access;
 use crate::state::{GUESTS, GUESTS_BY_CHANGE, HOTELS, REMOVED_GUESTS};
 
 /// A guest who changes between two pages moves to the end, so none is skipped.
-pub(crate) fn list(
+#[group::handler]
+fn list(
     view: &View<'_>,
     caller: &Principal,
     request: &ListChangedGuests,

@@ -8,16 +8,13 @@ use contracts::scope;
 use contracts::users::NAME_CHARS_MAX;
 use domain::text::is_blank;
 use domain::{GuestId, HotelId};
-use group::Turn;
 
 use super::{find, new_record, put};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, events};
+use crate::{Turn, access, clock, events};
 
-pub(crate) fn create(
-    turn: &mut Turn<'_, Reservations>,
-    request: CreateGuest,
-) -> Result<GuestRecord, Refusal> {
+#[group::handler]
+pub(crate) fn create(turn: &mut Turn<'_>, request: CreateGuest) -> Result<GuestRecord, Refusal> {
     let CreateGuest { hotel, details } = request;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     if !turn.has(&HOTELS, &hotel) {
@@ -29,19 +26,15 @@ pub(crate) fn create(
     Ok(save(turn, record))
 }
 
-pub(crate) fn update(
-    turn: &mut Turn<'_, Reservations>,
-    request: UpdateGuest,
-) -> Result<GuestRecord, Refusal> {
+#[group::handler]
+fn update(turn: &mut Turn<'_>, request: UpdateGuest) -> Result<GuestRecord, Refusal> {
     let record = find_expected(turn, request.hotel, request.guest, request.expect)?;
     check_name(&request.details)?;
     Ok(save(turn, GuestRecord { details: request.details, ..record }))
 }
 
-pub(crate) fn add_note(
-    turn: &mut Turn<'_, Reservations>,
-    request: AddGuestNote,
-) -> Result<GuestRecord, Refusal> {
+#[group::handler]
+fn add_note(turn: &mut Turn<'_>, request: AddGuestNote) -> Result<GuestRecord, Refusal> {
     let AddGuestNote { hotel, guest, text, expect } = request;
     let mut record = find_expected(turn, hotel, guest, expect)?;
     check_note(&text)?;
@@ -56,10 +49,8 @@ pub(crate) fn add_note(
     Ok(save(turn, record))
 }
 
-pub(crate) fn remove_note(
-    turn: &mut Turn<'_, Reservations>,
-    request: &RemoveGuestNote,
-) -> Result<GuestRecord, Refusal> {
+#[group::handler]
+fn remove_note(turn: &mut Turn<'_>, request: &RemoveGuestNote) -> Result<GuestRecord, Refusal> {
     let mut record = find_expected(turn, request.hotel, request.guest, request.expect)?;
     record.notes.retain(|note| note.number != request.number);
     Ok(save(turn, record))
@@ -67,7 +58,7 @@ pub(crate) fn remove_note(
 
 /// The record, if the caller may change it and it has the expected version.
 pub(crate) fn find_expected(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     guest: GuestId,
     expect: Option<u32>,
@@ -96,7 +87,7 @@ fn check_name(details: &ContactDetails) -> Result<(), Refusal> {
         .ok_or(Refusal::Invalid(InvalidField::GuestName { chars_max: NAME_CHARS_MAX as u32 }))
 }
 
-fn save(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> GuestRecord {
+fn save(turn: &mut Turn<'_>, record: GuestRecord) -> GuestRecord {
     let now = clock::now(turn, record.hotel);
     let mut events = Vec::new();
     let record = put(turn, GuestRecord { is_edited: true, ..record }, now, &mut events);

@@ -3,13 +3,13 @@
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{ContactDetails, EraseGuestRecord, ErasureCause, GuestRecord};
 use domain::{GuestId, HotelId};
-use group::Turn;
 use protocol::{Personal, Timestamp};
 
 use super::{delete, find, has_reservation, put};
-use crate::{Reservations, clock, events};
+use crate::{Turn, clock, events};
 
-pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGuestRecord) {
+#[group::handler]
+fn erase_record(turn: &mut Turn<'_>, request: &EraseGuestRecord) {
     let EraseGuestRecord { hotel, guest, cause } = *request;
     let Some(mut record) = find(turn, hotel, guest) else { return };
     if cause.hotel().is_some_and(|of| of != hotel) {
@@ -42,7 +42,7 @@ pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGue
 }
 
 /// Removes a record, unless it has a reservation. The caller requests the vacuum.
-pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: GuestId, now: Timestamp) {
+pub(crate) fn remove_unused(turn: &mut Turn<'_>, hotel: HotelId, id: GuestId, now: Timestamp) {
     if let Some(record) = find(turn, hotel, id).filter(|record| !has_reservation(turn, record.id)) {
         let mut events = Vec::new();
         delete(turn, &record, None, now, &mut events);
@@ -52,7 +52,7 @@ pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, i
 
 /// Replaces the record in a stored reply with its current version if any of its data has since been removed,
 /// because that may have been an erasure.
-pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
+pub(crate) fn redact(turn: &Turn<'_>, stored: &mut GuestRecord) {
     let has_all = |present: &GuestRecord| {
         let mut pairs = texts(&stored.details).into_iter().zip(texts(&present.details));
         pairs.all(|(old, new)| old.is_none() || old == new)

@@ -4,15 +4,14 @@ use std::collections::BTreeSet;
 
 use contracts::events::Change;
 use contracts::reservations::{GuestRecord, InvalidField, Reservation};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{find, matching, put};
 use crate::state::GUESTS;
-use crate::{Reservations, clock, events};
+use crate::{Turn, clock, events};
 
 /// Adds a record whose id is new.
-pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<(), InvalidField> {
+pub(crate) fn insert(turn: &mut Turn<'_>, record: GuestRecord) -> Result<(), InvalidField> {
     let hotel = record.hotel;
     let mut ids = BTreeSet::from([record.id]);
     if !record.merged.iter().all(|id| ids.insert(*id) && find(turn, hotel, *id).is_none()) {
@@ -28,7 +27,7 @@ pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> 
 /// Keeps the guest links of an imported reservation. If a record is missing, for example because the guest
 /// booked during the export, the reservation is linked afresh.
 pub(crate) fn keep_links(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     now: Timestamp,
     events: &mut Vec<Change>,

@@ -15,18 +15,17 @@ use contracts::reservations::{
 };
 use domain::search_words::is_same_name;
 use domain::{GuestId, HotelId, ReservationId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{delete, find, new_record, put, search_terms, with_term};
 use crate::indexes::GUEST_RESERVATIONS;
 use crate::state::GUESTS;
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 /// Updates the guest records when a reservation is written, and adds their events to `events`. `before` is
 /// the stored reservation.
 pub(crate) fn update(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
     now: Timestamp,
@@ -71,7 +70,7 @@ pub(crate) fn linked_guests(reservation: &Reservation) -> BTreeSet<GuestId> {
     all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.booker.guest_id).collect()
 }
 
-fn has_other_reservation(turn: &Turn<'_, Reservations>, guest: GuestId, own: ReservationId) -> bool {
+fn has_other_reservation(turn: &Turn<'_>, guest: GuestId, own: ReservationId) -> bool {
     turn.scan(&GUEST_RESERVATIONS, &(guest,), 2).iter().any(|((.., id), ())| *id != own)
 }
 
@@ -99,7 +98,7 @@ pub(super) fn all_stays(reservation: &Reservation) -> impl Iterator<Item = &Stay
 }
 
 fn link_booker(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &Reservation,
     now: Timestamp,
@@ -138,7 +137,7 @@ fn link_booker(
 
 /// The record for a reservation whose guest details have changed from `old`. `None` if it needs a new record.
 fn after_change(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     mut record: GuestRecord,
     old: &Guest,
     after: &Reservation,
@@ -175,12 +174,7 @@ fn after_change(
 /// The record with the guest's name and email address, or else with their name and phone number. Among several,
 /// prefers one that has the name as its own, then the oldest. A record with no room for another alias is
 /// skipped, because a search would not find the reservation.
-fn matching(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    guest: &Guest,
-    except: Option<GuestId>,
-) -> Option<GuestRecord> {
+fn matching(turn: &Turn<'_>, hotel: HotelId, guest: &Guest, except: Option<GuestId>) -> Option<GuestRecord> {
     let by_email = search_terms::of_name_at_address(guest);
     let fits = |record: &GuestRecord| {
         Some(record.id) != except
@@ -198,7 +192,7 @@ fn matching(
 /// Links each room's named guest to a record. A name alone does not identify a returning guest, so each new
 /// name gets a new record.
 fn link_rooms(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
     now: Timestamp,

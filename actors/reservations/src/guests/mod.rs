@@ -12,11 +12,10 @@ pub(crate) mod search_terms;
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{ContactDetails, GuestRecord};
 use domain::{GuestId, HotelId};
-use group::Turn;
 use protocol::Timestamp;
 
 use self::search_terms::Term;
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::GUEST_RESERVATIONS;
 use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
 
@@ -24,28 +23,23 @@ use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
 const CANDIDATES_MAX: usize = 16;
 
 /// The record with this id, or the one that it was merged into.
-pub(crate) fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, id: GuestId) -> Option<GuestRecord> {
+pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, id: GuestId) -> Option<GuestRecord> {
     let merged = || turn.get(&GUESTS, &(hotel, turn.get(&MERGED_GUESTS, &(hotel, id))?));
     turn.get(&GUESTS, &(hotel, id)).or_else(merged)
 }
 
 /// The oldest records with a term.
-fn with_term(turn: &Turn<'_, Reservations>, hotel: HotelId, (kind, text): Term) -> Vec<GuestRecord> {
+fn with_term(turn: &Turn<'_>, hotel: HotelId, (kind, text): Term) -> Vec<GuestRecord> {
     let rows = turn.scan(&GUEST_TERMS, &(hotel, kind, text), CANDIDATES_MAX);
     rows.into_iter().filter_map(|((.., id), ())| turn.get(&GUESTS, &(hotel, id))).collect()
 }
 
-fn has_reservation(turn: &Turn<'_, Reservations>, id: GuestId) -> bool {
+fn has_reservation(turn: &Turn<'_>, id: GuestId) -> bool {
     !turn.scan(&GUEST_RESERVATIONS, &(id,), 1).is_empty()
 }
 
 /// A record that is not stored yet.
-fn new_record(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    details: ContactDetails,
-    now: Timestamp,
-) -> GuestRecord {
+fn new_record(turn: &mut Turn<'_>, hotel: HotelId, details: ContactDetails, now: Timestamp) -> GuestRecord {
     GuestRecord {
         id: GuestId(turn.fresh_id(hotel.slot())),
         hotel,
@@ -63,7 +57,7 @@ fn new_record(
 
 /// Writes a record. A change that is visible in the API creates a new version, and adds its event to `events`.
 pub(crate) fn put(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut record: GuestRecord,
     now: Timestamp,
     events: &mut Vec<Change>,
@@ -88,7 +82,7 @@ pub(crate) fn put(
 
 /// Removes a record, and adds its event to `events`. The caller detaches its reservations, or moves them to `merged_into`.
 pub(crate) fn delete(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     stored: &GuestRecord,
     merged_into: Option<GuestId>,
     now: Timestamp,

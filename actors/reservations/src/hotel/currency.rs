@@ -4,20 +4,15 @@
 use contracts::payments::BankMode;
 use contracts::reservations::{COMPANIES_MAX, CurrencyUse, Refusal, STATEMENT_ROWS_MAX};
 use domain::{Date, Hotel};
-use group::Turn;
 
 use super::discontinue::first_taken;
 use crate::indexes::UNINVOICED;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::{BANK, COMPANIES, OPEN_ITEMS};
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
-pub(crate) fn check_change(
-    turn: &Turn<'_, Reservations>,
-    before: &Hotel,
-    hotel: &Hotel,
-) -> Result<(), Refusal> {
+pub(crate) fn check_change(turn: &Turn<'_>, before: &Hotel, hotel: &Hotel) -> Result<(), Refusal> {
     if before.currency == hotel.currency {
         return Ok(());
     }
@@ -42,7 +37,7 @@ pub(crate) fn check_change(
 
 /// Whether any company has open items or uninvoiced charges. Test records from before going live do not
 /// count.
-fn has_open_accounts(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> bool {
+fn has_open_accounts(turn: &Turn<'_>, hotel: &Hotel) -> bool {
     let bank = turn.get(&BANK, &0);
     let counts = |test_bank: Option<BankMode>| test_bank.is_none() || test_bank == bank;
     turn.scan(&COMPANIES, &(hotel.id,), COMPANIES_MAX).into_iter().any(|((_, company), _)| {
@@ -54,7 +49,7 @@ fn has_open_accounts(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> bool {
 }
 
 /// The first night from today on with a price in the calendar.
-fn first_priced(turn: &Turn<'_, Reservations>, hotel: &Hotel, room_type: domain::RoomTypeId) -> Option<Date> {
+fn first_priced(turn: &Turn<'_>, hotel: &Hotel, room_type: domain::RoomTypeId) -> Option<Date> {
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
     let rows = rows_from(turn, room_type, today);
     let nights = rows.iter().flat_map(|((_, chunk), row)| {

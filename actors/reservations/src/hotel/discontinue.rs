@@ -4,13 +4,12 @@
 
 use contracts::search::UpdateNights;
 use domain::{Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
-use group::Turn;
 
 use super::limits::{RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::CALENDAR;
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
 /// The entries removed from the hotel's record.
 #[derive(Debug, Default)]
@@ -45,7 +44,7 @@ pub(crate) fn discontinue_missing(hotel: &mut Hotel, before: &Hotel) {
 
 /// If a hotel has too many entries, removes those that have been off sale longest. Room types with rooms held
 /// or sold are kept.
-pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut Hotel) -> Removed {
+pub(crate) fn remove_oldest(turn: &Turn<'_>, hotel: &mut Hotel) -> Removed {
     let mut removed = Removed::default();
     for room_type in &mut hotel.room_types {
         while room_type.rate_plans.len() > RATE_PLANS_KEPT
@@ -67,11 +66,7 @@ pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut Hotel) ->
 
 /// The first night, from yesterday onwards, with rooms held or sold. Last night's guests may still be in
 /// house.
-pub(crate) fn first_taken(
-    turn: &Turn<'_, Reservations>,
-    hotel: &Hotel,
-    room_type: RoomTypeId,
-) -> Option<domain::Date> {
+pub(crate) fn first_taken(turn: &Turn<'_>, hotel: &Hotel, room_type: RoomTypeId) -> Option<domain::Date> {
     let yesterday = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now()).plus_days(-1);
     let rows = rows_from(turn, room_type, yesterday);
     let nights = rows.iter().flat_map(|((_, chunk), row)| {
@@ -81,7 +76,7 @@ pub(crate) fn first_taken(
 }
 
 /// Deletes the calendar prices and restrictions of removed rate plans, which every hold would otherwise read.
-pub(crate) fn remove_prices(turn: &mut Turn<'_, Reservations>, hotel: HotelId, removed: &Removed) {
+pub(crate) fn remove_prices(turn: &mut Turn<'_>, hotel: HotelId, removed: &Removed) {
     // No time zone has an earlier night on sale.
     let first = crate::state::period::day(turn.now()).plus_days(-2);
     for (room_type, plan) in &removed.rate_plans {

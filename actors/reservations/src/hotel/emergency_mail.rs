@@ -7,17 +7,12 @@ use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::Refusal;
 use contracts::scope;
 use domain::{Hotel, HotelId};
-use group::Turn;
 
 use crate::state::{HOTELS, HotelRow, Timer};
-use crate::{Effect, Reservations, access, zone};
+use crate::{Effect, Turn, access, zone};
 
 /// The mail has the data of all guests. Each change of it is logged, and only those who may read bookings can direct it.
-pub(super) fn check_change(
-    turn: &mut Turn<'_, Reservations>,
-    old: Option<&Hotel>,
-    new: &Hotel,
-) -> Result<(), Refusal> {
+pub(super) fn check_change(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) -> Result<(), Refusal> {
     let mail = |hotel: &Hotel| hotel.emergency_list_time.map(|time| (time, hotel.email.clone()));
     if old.and_then(mail) == mail(new) {
         return Ok(());
@@ -31,7 +26,7 @@ pub(super) fn check_change(
 }
 
 /// Sets the timer of the next mail, by the server's clock. Days on which the server was off are not made up for.
-pub(super) fn schedule(turn: &mut Turn<'_, Reservations>, row: &HotelRow) {
+pub(super) fn schedule(turn: &mut Turn<'_>, row: &HotelRow) {
     let Some(time) = row.hotel.emergency_list_time else { return };
     let zone = zone::in_turn(turn, &row.hotel.time_zone);
     let today = zone::today(&zone, turn.now());
@@ -39,7 +34,7 @@ pub(super) fn schedule(turn: &mut Turn<'_, Reservations>, row: &HotelRow) {
     turn.schedule(time.on(date, &zone), Timer::MailEmergencyList(row.hotel.id, row.version));
 }
 
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId, version: u32) {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId, version: u32) {
     let Some(row) = turn.get(&HOTELS, &hotel).filter(|row| row.version == version) else { return };
     let ordered_at = turn.now();
     // Each mail has its own key, so that one that fails delays nothing else.

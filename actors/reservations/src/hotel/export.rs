@@ -3,12 +3,12 @@
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{BeginExport, Refusal};
 use contracts::scope;
-use group::Turn;
 
 use crate::state::HOTELS;
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
-pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, request: &BeginExport) -> Result<(), Refusal> {
+#[group::handler]
+fn begin(turn: &mut Turn<'_>, request: &BeginExport) -> Result<(), Refusal> {
     let hotel = request.hotel;
     if !turn.has(&HOTELS, &hotel) {
         return Err(Refusal::NoSuchHotel);

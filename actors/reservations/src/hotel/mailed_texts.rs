@@ -6,9 +6,8 @@ use std::collections::BTreeSet;
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, StayMail};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::BY_CHANGE;
 
 /// The longest name of a room type, a rate plan or a charge. Only a translation of it can be longer.
@@ -16,7 +15,7 @@ const NAME_CHARS_MAX: usize = 80;
 /// So many digits in a name can be a phone number or an account. `Summer 2027, 3 nights` has five.
 const NUMBER_DIGITS_MIN: usize = 7;
 
-pub(super) fn audit(turn: &mut Turn<'_, Reservations>, old: &Hotel, new: &Hotel) {
+pub(super) fn audit(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
     // The order of the languages changes with each edit.
     let has_other_texts = old.mail_texts.len() != new.mail_texts.len()
         || new.mail_texts.iter().any(|texts| !old.mail_texts.contains(texts));

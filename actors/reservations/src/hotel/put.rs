@@ -12,7 +12,6 @@ use domain::country::FiscalFeature;
 use domain::identity::{self, Ids};
 use domain::tourist_tax::TOURIST_TAXES_MAX;
 use domain::{Cancellation, Hotel, HotelId, PaymentDue, Penalty, RatePlan, RoomType};
-use group::Turn;
 
 use super::discontinue::Removed;
 use super::{currency, discontinue};
@@ -20,9 +19,10 @@ use crate::inventory::ari_watch;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange, Timer};
-use crate::{Reservations, access, clock, events, zone};
+use crate::{Turn, access, clock, events, zone};
 
-pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -> Result<Imported, Refusal> {
+#[group::handler]
+fn import(turn: &mut Turn<'_>, request: ImportHotels) -> Result<Imported, Refusal> {
     if request.hotels.len() > IMPORT_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyHotels { max: IMPORT_MAX as u32 }));
     }
@@ -42,11 +42,7 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
     Ok(imported)
 }
 
-pub(crate) fn put(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: Hotel,
-    expect: Precondition,
-) -> Result<ManagedHotel, Refusal> {
+pub(crate) fn put(turn: &mut Turn<'_>, hotel: Hotel, expect: Precondition) -> Result<ManagedHotel, Refusal> {
     access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
     let found = turn.get(&HOTELS, &hotel.id);
     match (expect, &found) {
@@ -60,12 +56,9 @@ pub(crate) fn put(
     Ok(upsert(turn, hotel)?.0.into())
 }
 
-pub(crate) fn add_room_type(
-    turn: &mut Turn<'_, Reservations>,
-    request: AddRoomType,
-) -> Result<ManagedHotel, Refusal> {
+#[group::handler]
+fn add_room_type(turn: &mut Turn<'_>, request: AddRoomType) -> Result<ManagedHotel, Refusal> {
     let AddRoomType { hotel, mut room_type, expect } = request;
-    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     let row = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
     if expect.is_some_and(|version| version != row.version) {
         return Err(Refusal::Changed);
@@ -95,11 +88,7 @@ fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
 }
 
 /// Guests pay invoices into this account, so setting it is logged, and changing it requires a separate scope.
-fn check_bank_details(
-    turn: &mut Turn<'_, Reservations>,
-    old: Option<&Hotel>,
-    new: &Hotel,
-) -> Result<(), Refusal> {
+fn check_bank_details(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) -> Result<(), Refusal> {
     let account = |hotel: &Hotel| (hotel.invoicing.iban.clone(), hotel.invoicing.bic.clone());
     if old.map(account).unwrap_or_default() != account(new) {
         if old.is_some() {
@@ -112,7 +101,7 @@ fn check_bank_details(
 }
 
 /// Logs who has turned on a feature for which the hotel's country requires a certified system.
-fn log_acknowledgements(turn: &mut Turn<'_, Reservations>, old: Option<&Hotel>, new: &Hotel) {
+fn log_acknowledgements(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) {
     // Nobody has decided anything for the demo's hotels.
     if old.is_none() && new.demo {
         return;
@@ -137,7 +126,7 @@ enum Upserted {
     Unchanged,
 }
 
-fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelRow, Upserted), Refusal> {
+fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted), Refusal> {
     access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
     check_ids(turn, &hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
@@ -186,7 +175,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
 }
 
 /// Has a timer go through the reservations that can have open nights. It replaces any that is still at work.
-fn begin_tax_change(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, version: u32) {
+fn begin_tax_change(turn: &mut Turn<'_>, hotel: &Hotel, version: u32) {
     let saved_at = clock::now(turn, hotel.id);
     let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), saved_at);
     let change = TaxChange { version, saved_at, after: Some(TaxChange::start(today)), changed: 0 };
@@ -194,10 +183,8 @@ fn begin_tax_change(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, version: u
     turn.schedule(turn.now(), Timer::Retax(hotel.id, version));
 }
 
-pub(crate) fn stop_mails(
-    turn: &mut Turn<'_, Reservations>,
-    request: &contracts::reservations::StopHotelMails,
-) {
+#[group::handler]
+fn stop_mails(turn: &mut Turn<'_>, request: &contracts::reservations::StopHotelMails) {
     let has_address =
         |row: &HotelRow| row.hotel.email.as_ref().is_some_and(|email| request.address.matches(email));
     if let Some(row) = turn.get(&HOTELS, &request.hotel).filter(has_address) {
@@ -205,7 +192,7 @@ pub(crate) fn stop_mails(
     }
 }
 
-pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
+pub(crate) fn take_off_sale(turn: &mut Turn<'_>, row: HotelRow) {
     let hotel = Hotel { active: false, ..row.hotel };
     for room_type in &hotel.room_types {
         turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
@@ -214,7 +201,7 @@ pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
 }
 
 /// Writes a new version of a hotel, and notifies search, the channels and the feed of events.
-fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
+fn write(turn: &mut Turn<'_>, hotel: Hotel, version: u32) -> HotelRow {
     let keys_changed_at = match turn.get(&HOTELS, &hotel.id) {
         Some(old) if super::mailed_texts::has_keys_of(&hotel, &old.hotel) => old.keys_changed_at,
         _ => clock::now(turn, hotel.id),
@@ -232,7 +219,7 @@ fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> Hotel
     row
 }
 
-pub(super) fn notify_search(turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
+pub(super) fn notify_search(turn: &mut Turn<'_>, hotel: &Hotel) {
     let update = UpdateHotel { hotel: hotel.clone().public(), at: turn.now() };
     turn.emit(hotel.id.0, update);
 }
@@ -253,7 +240,7 @@ fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {
 }
 
 /// Checks the state machine's preconditions. The APIs check the bounds of fields and report them with JSON pointers.
-fn check_ids(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> Result<(), Refusal> {
+fn check_ids(turn: &Turn<'_>, hotel: &Hotel) -> Result<(), Refusal> {
     if hotel.id != HotelId::of_reference(&hotel.reference) {
         return Err(Refusal::Invalid(InvalidField::HotelId));
     }
@@ -332,11 +319,7 @@ fn unique<'a>(mut texts: impl Iterator<Item = &'a String>) -> bool {
 /// Refuses a lower room count if the rooms held and sold on any night from today would exceed it by more than
 /// the overbooking allowance. This uses the server's date, because a hotel returns to it when its test clock
 /// is deleted.
-fn check_inventory(
-    turn: &Turn<'_, Reservations>,
-    hotel: &Hotel,
-    room_type: &RoomType,
-) -> Result<(), Refusal> {
+fn check_inventory(turn: &Turn<'_>, hotel: &Hotel, room_type: &RoomType) -> Result<(), Refusal> {
     let Some(before) = turn.get(&ROOM_TYPES, &room_type.id) else { return Ok(()) };
     if before.hotel != hotel.id {
         return Err(Refusal::Invalid(InvalidField::RoomTypeOfOther));
@@ -361,7 +344,7 @@ fn check_inventory(
 
 /// Lowering the overbooking allowance only stops further sales. Nights that already exceed it are recorded as
 /// overbooked.
-fn keep_oversold_nights(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, room_type: &RoomType) {
+fn keep_oversold_nights(turn: &mut Turn<'_>, hotel: &Hotel, room_type: &RoomType) {
     let before = turn.get(&ROOM_TYPES, &room_type.id).map_or(0, |facts| facts.overbooking_max);
     if room_type.overbooking_max >= before {
         return;

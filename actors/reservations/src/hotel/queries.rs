@@ -1,8 +1,8 @@
 //! Reads hotels.
 
 use contracts::reservations::{
-    Deadline, DeskHotel, FeaturesInUse, GetHotel, GetManagedHotel, HotelSummary, ListHotelSummaries,
-    ListManagedHotels, ManagedHotel, Refusal,
+    Deadline, DeskHotel, FeaturesInUse, GetDeskHotel, GetHotel, GetManagedHotel, HotelSummary,
+    ListHotelSummaries, ListManagedHotels, ManagedHotel, Refusal,
 };
 use contracts::{hotels_of, may_at_all_hotels, scope, staff_may};
 use domain::{Date, Hotel, HotelId};
@@ -22,11 +22,13 @@ pub(crate) fn business_date(view: &View<'_>, hotel: &Hotel) -> Date {
     hotel.times.business_date(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id))
 }
 
-pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {
+#[group::handler]
+fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {
     Ok(Hotel { email: None, ..hotel(view, request.hotel)?.hotel.public() })
 }
 
-pub(crate) fn get_managed_hotel(
+#[group::handler]
+fn get_managed_hotel(
     view: &View<'_>,
     caller: &Principal,
     request: &GetManagedHotel,
@@ -38,10 +40,11 @@ pub(crate) fn get_managed_hotel(
     Ok(shown_to(caller, row))
 }
 
-pub(crate) fn get_desk_hotel(
+#[group::handler]
+fn get_desk_hotel(
     view: &View<'_>,
     caller: &Principal,
-    hotel: HotelId,
+    GetDeskHotel { hotel, .. }: GetDeskHotel,
 ) -> Result<DeskHotel, Refusal> {
     let managed = get_managed_hotel(view, caller, &GetManagedHotel { hotel })?;
     let has_deadline = |kind: Deadline| view.scan(&DEADLINES, &(hotel, kind as u8)).next().is_some();
@@ -64,11 +67,8 @@ fn shown_to(caller: &Principal, mut row: HotelRow) -> ManagedHotel {
 }
 
 /// The hotels that the caller's token names, whatever its scopes and roles there.
-pub(crate) fn list_summaries(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListHotelSummaries,
-) -> Vec<HotelSummary> {
+#[group::handler]
+fn list_summaries(view: &View<'_>, caller: &Principal, request: &ListHotelSummaries) -> Vec<HotelSummary> {
     let limit = request.limit.clamp(1, 101) as usize;
     let after = request.after.unwrap_or(HotelId(0));
     let summary = |row: HotelRow| {
@@ -91,7 +91,8 @@ pub(crate) fn list_summaries(
 }
 
 /// All hotels for callers who manage all of them; for others the hotels that their token names.
-pub(crate) fn list_managed_hotels(
+#[group::handler]
+fn list_managed_hotels(
     view: &View<'_>,
     caller: &Principal,
     request: &ListManagedHotels,

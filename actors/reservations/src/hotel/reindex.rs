@@ -1,20 +1,21 @@
 //! Resends all hotels and calendars to `search`. A timer sends one hotel at a time, because its calendars can
 //! run to megabytes.
 
+use contracts::reservations::Reindex;
 use contracts::search::{Night, ReplaceNights};
 use domain::{Date, HotelId};
-use group::Turn;
 
 use super::put;
-use crate::Reservations;
+use crate::Turn;
 use crate::inventory::chunk::{NIGHTS, night_at, place};
 use crate::state::{CALENDAR, HOTELS, Timer};
 
-pub(crate) fn begin(turn: &mut Turn<'_, Reservations>) {
+#[group::handler]
+fn begin(turn: &mut Turn<'_>, _: Reindex) {
     turn.schedule(turn.now(), Timer::Reindex(HotelId(0)));
 }
 
-pub(crate) fn send_next(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+pub(crate) fn send_next(turn: &mut Turn<'_>, after: HotelId) {
     let Some((id, row)) = turn.scan_after(&HOTELS, &(), &after, 1).pop() else { return };
     turn.schedule(turn.now(), Timer::Reindex(id));
     put::notify_search(turn, &row.hotel);

@@ -5,15 +5,15 @@
 use contracts::channels::AriChanged;
 use contracts::reservations::{Nights, WatchAri};
 use domain::{HotelId, RoomTypeId, TimeOfDay};
-use group::Turn;
 
 use crate::state::{ARI_WATCHES, AriWatch, HOTELS, Timer};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// Longer than any day.
 pub(crate) const TIMER_SECS_MAX: i64 = 2 * 86_400;
 
-pub(crate) fn watch(turn: &mut Turn<'_, Reservations>, request: &WatchAri) {
+#[group::handler]
+fn watch(turn: &mut Turn<'_>, request: &WatchAri) {
     let WatchAri { hotel, is_on } = *request;
     if is_on {
         let wakes_at = turn.get(&ARI_WATCHES, &hotel).map_or(turn.now(), |watch| watch.wakes_at);
@@ -24,32 +24,27 @@ pub(crate) fn watch(turn: &mut Turn<'_, Reservations>, request: &WatchAri) {
 }
 
 /// The calendar's prices, restrictions or taken rooms have changed.
-pub(crate) fn nights_changed(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    room_type: RoomTypeId,
-    nights: Nights,
-) {
+pub(crate) fn nights_changed(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId, nights: Nights) {
     if turn.has(&ARI_WATCHES, &hotel) {
         turn.emit(hotel.0, AriChanged { hotel, room_type: Some(room_type), nights: Some(nights) });
     }
 }
 
 /// The hotel has a new version, perhaps with another time zone.
-pub(crate) fn hotel_changed(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn hotel_changed(turn: &mut Turn<'_>, hotel: HotelId) {
     if let Some(watch) = turn.get(&ARI_WATCHES, &hotel) {
         refresh(turn, hotel, AriWatch { today: None, ..watch });
     }
 }
 
 /// It may be midnight at the hotel, or its test clock was set.
-pub(crate) fn time_changed(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn time_changed(turn: &mut Turn<'_>, hotel: HotelId) {
     if let Some(watch) = turn.get(&ARI_WATCHES, &hotel) {
         refresh(turn, hotel, watch);
     }
 }
 
-pub(crate) fn horizon_changed(turn: &mut Turn<'_, Reservations>) {
+pub(crate) fn horizon_changed(turn: &mut Turn<'_>) {
     for (hotel, _) in turn.scan(&ARI_WATCHES, &(), usize::MAX) {
         turn.emit(hotel.0, AriChanged { hotel, room_type: None, nights: None });
     }
@@ -57,7 +52,7 @@ pub(crate) fn horizon_changed(turn: &mut Turn<'_, Reservations>) {
 
 /// Reports all nights as changed if the hotel's date differs from the one in `watch`, and ensures that a
 /// timer fires by the next midnight.
-fn refresh(turn: &mut Turn<'_, Reservations>, hotel: HotelId, watch: AriWatch) {
+fn refresh(turn: &mut Turn<'_>, hotel: HotelId, watch: AriWatch) {
     let Some(row) = turn.get(&HOTELS, &hotel) else { return };
     let zone = zone::in_turn(turn, &row.hotel.time_zone);
     let now = clock::now(turn, hotel);

@@ -7,11 +7,11 @@ use domain::{
     Currency, Date, DayRestrictions, HotelId, Inventory, Obstacle, RatePlanId, Rates, RoomType, RoomTypeId,
     StayDates,
 };
-use group::{Outgoing, Turn, View};
+use group::{Outgoing, View};
 
 use super::ari_watch;
 use super::chunk::{Chunk, place};
-use crate::Reservations;
+use crate::Turn;
 use crate::state::CALENDAR;
 
 /// The last day that a calendar can contain: 2100-01-01, in days since 1970-01-01.
@@ -19,7 +19,7 @@ const LAST_DAY: i32 = 47_482;
 
 /// The stored rows of a room type, from the one that contains `night` on.
 pub(crate) fn rows_from(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     room_type: RoomTypeId,
     night: Date,
 ) -> Vec<((RoomTypeId, i32), Chunk)> {
@@ -40,7 +40,7 @@ pub(crate) struct Calendar {
 
 impl Calendar {
     /// Reads the rows of `from` to `to`, both included, in a turn.
-    pub fn of_turn(turn: &Turn<'_, Reservations>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
+    pub fn of_turn(turn: &Turn<'_>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
         Self::read(room_type, from, to, |key| turn.get(&CALENDAR, key))
     }
 
@@ -158,7 +158,7 @@ impl Calendar {
     }
 
     /// Writes the changed rows; rows without content are removed.
-    pub fn write(&self, turn: &mut Turn<'_, Reservations>) {
+    pub fn write(&self, turn: &mut Turn<'_>) {
         for ((chunk, changed), index) in self.chunks.iter().zip(self.first..) {
             if !changed {
                 continue;
@@ -185,7 +185,7 @@ impl Calendar {
     }
 
     /// Sends search the number of rooms that are taken on these nights, and notifies the channels.
-    pub fn notify_search(&self, turn: &mut Turn<'_, Reservations>, hotel: HotelId, stay: StayDates) {
+    pub fn notify_search(&self, turn: &mut Turn<'_>, hotel: HotelId, stay: StayDates) {
         let taken = |night| {
             let (chunk, index) = self.at(night);
             chunk.taken(index)

@@ -6,14 +6,12 @@ use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarChange, CalendarEdit, Nights, RecordedChange, Refusal, SetCalendar,
     UndoCalendarChange,
 };
-use contracts::scope;
 use domain::{Date, Days, HotelId};
-use group::Turn;
 
 use super::calendar::Calendar;
 use super::set_calendar;
 use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE, REPLACED_NIGHTS};
-use crate::{Reservations, access, clock};
+use crate::{Turn, clock};
 
 /// The number of edits per row of [`REPLACED_NIGHTS`]. Rows are kept to a few kilobytes, because the store
 /// reads a row together with its neighbours.
@@ -66,7 +64,7 @@ pub(super) fn version(hotel_version: u32, counts: Option<(u32, u32)>) -> u32 {
 }
 
 /// Records a change by staff or a client. The request must have at least one edit.
-pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, replaced: Vec<CalendarEdit>) {
+pub(super) fn record(turn: &mut Turn<'_>, request: SetCalendar, replaced: Vec<CalendarEdit>) {
     let SetCalendar { hotel, edits, .. } = request;
     let (last, undone) = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or_default();
     let number = last + 1;
@@ -95,15 +93,15 @@ pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, re
     }
 }
 
-fn remove_replaced(turn: &mut Turn<'_, Reservations>, hotel: HotelId, number: u32, parts: u32) {
+fn remove_replaced(turn: &mut Turn<'_>, hotel: HotelId, number: u32, parts: u32) {
     for part in 0..parts {
         turn.remove(&REPLACED_NIGHTS, &(hotel, number, part));
     }
 }
 
-pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChange) -> Result<(), Refusal> {
+#[group::handler]
+fn undo(turn: &mut Turn<'_>, request: &UndoCalendarChange) -> Result<(), Refusal> {
     let UndoCalendarChange { hotel, number } = *request;
-    access::require(turn.caller(), hotel, scope::RATES_WRITE)?;
     let CalendarChangeRow { change, parts } =
         turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
     if change.undone {
@@ -124,7 +122,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChan
 }
 
 /// A later change of the same nights that was not undone.
-fn later_change(turn: &Turn<'_, Reservations>, hotel: HotelId, change: &RecordedChange) -> Option<u32> {
+fn later_change(turn: &Turn<'_>, hotel: HotelId, change: &RecordedChange) -> Option<u32> {
     let after = (hotel, change.number);
     let later = turn.scan_after(&CALENDAR_CHANGES, &(hotel,), &after, CALENDAR_CHANGES_KEPT as usize);
     let concerns = |other: &RecordedChange| {

@@ -4,21 +4,14 @@ use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, GetCalendarVersion, ListCalendarChanges,
     RecordedChange, Refusal,
 };
-use contracts::scope;
 use group::View;
-use protocol::Principal;
 
 use super::calendar::{Calendar, check_bounds};
-use crate::access;
 use crate::state::{CALENDAR_CHANGES, HOTELS, LAST_CALENDAR_CHANGE};
 
-pub(crate) fn get_calendar(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetCalendar,
-) -> Result<Vec<CalendarNight>, Refusal> {
+#[group::handler]
+fn get_calendar(view: &View<'_>, request: &GetCalendar) -> Result<Vec<CalendarNight>, Refusal> {
     let GetCalendar { hotel, room_type, nights } = *request;
-    access::require(caller, hotel, scope::RATES_READ)?;
     check_bounds(nights)?;
     let hotel = view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let room_type =
@@ -32,22 +25,14 @@ pub(crate) fn get_calendar(
     Ok(nights.each().map(priced).collect())
 }
 
-pub(crate) fn get_version(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetCalendarVersion,
-) -> Result<u32, Refusal> {
-    access::require(caller, request.hotel, scope::RATES_READ)?;
+#[group::handler]
+fn get_version(view: &View<'_>, request: &GetCalendarVersion) -> Result<u32, Refusal> {
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?;
     Ok(super::calendar_history::version(hotel.version, view.get(&LAST_CALENDAR_CHANGE, &request.hotel)))
 }
 
-pub(crate) fn list_changes(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListCalendarChanges,
-) -> Result<Vec<RecordedChange>, Refusal> {
-    access::require(caller, request.hotel, scope::RATES_READ)?;
+#[group::handler]
+fn list_changes(view: &View<'_>, request: &ListCalendarChanges) -> Result<Vec<RecordedChange>, Refusal> {
     let limit = request.limit.min(CALENDAR_CHANGES_KEPT) as usize;
     Ok(view.scan_back(&CALENDAR_CHANGES, &(request.hotel,)).take(limit).map(|(_, row)| row.change).collect())
 }

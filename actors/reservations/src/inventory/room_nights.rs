@@ -6,12 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use contracts::events::Change;
 use contracts::reservations::{Night, Quote, Refusal, Reservation, RoomNights, Status, Stay};
 use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::calendar::Calendar;
 use crate::state::{BLOCKS, ROOM_TYPES};
-use crate::{Reservations, chart_changes};
+use crate::{Turn, chart_changes};
 
 /// The rooms that a reservation uses. The two counts differ after an upgrade.
 #[derive(Default)]
@@ -82,7 +81,7 @@ pub(crate) fn without(mut one: RoomNights, other: &RoomNights) -> RoomNights {
 
 /// Refuses an [`exchange`] if there are not enough rooms, counting those that its `block` releases.
 pub(crate) fn check_exchange(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     block: Option<BlockId>,
     before: &Rooms,
     after: &Rooms,
@@ -98,7 +97,7 @@ pub(crate) fn check_exchange(
 
 /// Refuses `after` if it has a [`shortage`].
 pub(crate) fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     before: &RoomNights,
     after: &RoomNights,
     today: Date,
@@ -109,7 +108,7 @@ pub(crate) fn check(
 /// The first room type and night without enough free rooms for the increase from `before` to `after`. Nights
 /// before `today` are ignored, because they can no longer be sold.
 pub(crate) fn shortage(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     before: &RoomNights,
     after: &RoomNights,
     today: Date,
@@ -131,7 +130,7 @@ pub(crate) fn shortage(
 /// For example, a block has 10 rooms, and the calendar counts all 10 as taken. Picking up 2 leaves 8 blocked
 /// and 2 booked, so the calendar still counts 10.
 pub(crate) fn exchange(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &Reservation,
     before: &Rooms,
     after: &Rooms,
@@ -159,7 +158,7 @@ pub(crate) fn exchange(
 /// Releases the rooms `before`, takes the rooms `after`, and reports the changed nights to `search` and the
 /// event feed. Reservations use [`exchange`].
 pub(crate) fn replace(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     before: &RoomNights,
     after: &RoomNights,
@@ -172,7 +171,7 @@ pub(crate) fn replace(
 
 /// Like [`replace`], but returns the events for the caller to publish with its own.
 pub(crate) fn write(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     before: &RoomNights,
     after: &RoomNights,
@@ -213,11 +212,7 @@ pub(crate) fn write(
 
 /// Marks these nights as overbooked where the rooms taken exceed the limit, and returns the marked nights in
 /// order.
-pub(crate) fn mark_overbooked(
-    turn: &mut Turn<'_, Reservations>,
-    taken: &RoomNights,
-    today: Date,
-) -> Vec<Date> {
+pub(crate) fn mark_overbooked(turn: &mut Turn<'_>, taken: &RoomNights, today: Date) -> Vec<Date> {
     let mut nights = BTreeSet::new();
     for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
         let mut calendar = Calendar::of_turn(turn, *room_type, *night, *night);
@@ -231,6 +226,6 @@ pub(crate) fn mark_overbooked(
 }
 
 /// The inventory of a room type. It is empty for an unknown type.
-pub(crate) fn inventory(turn: &Turn<'_, Reservations>, room_type: RoomTypeId) -> Inventory {
+pub(crate) fn inventory(turn: &Turn<'_>, room_type: RoomTypeId) -> Inventory {
     turn.get(&ROOM_TYPES, &room_type).map(|facts| facts.inventory()).unwrap_or_default()
 }

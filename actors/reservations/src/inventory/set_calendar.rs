@@ -7,23 +7,18 @@ use contracts::reservations::{
     CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, CalendarOutcome, InvalidField, Nights, Refusal,
     SetCalendar,
 };
-use contracts::scope;
 use contracts::search::UpdateNights;
 use domain::party::RoomParty;
 use domain::{Currency, Date, Hotel, HotelId, RatePlanId, RoomType, RoomTypeId, RoomUse};
-use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
 use crate::money_log::is_given_away;
 use crate::state::{HOTELS, LAST_CALENDAR_CHANGE};
-use crate::{Reservations, access, clock, events, relaxed};
+use crate::{Turn, clock, events, relaxed};
 
-pub(crate) fn set_calendar(
-    turn: &mut Turn<'_, Reservations>,
-    request: SetCalendar,
-) -> Result<CalendarOutcome, Refusal> {
-    access::require(turn.caller(), request.hotel, scope::RATES_WRITE)?;
+#[group::handler]
+fn set_calendar(turn: &mut Turn<'_>, request: SetCalendar) -> Result<CalendarOutcome, Refusal> {
     if !(1..=CALENDAR_EDITS_MAX).contains(&request.edits.len()) {
         return Err(Refusal::Invalid(InvalidField::CalendarEdits { max: CALENDAR_EDITS_MAX as u32 }));
     }
@@ -63,7 +58,7 @@ pub(crate) fn is_large(request: &SetCalendar) -> bool {
 /// Writes the edits, and returns the edits that undo them, and the outcome with the version before them. Refuses an
 /// edit that is invalid, or that leaves fewer rooms than are taken.
 pub(super) fn apply(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     request: &SetCalendar,
 ) -> Result<(Vec<CalendarEdit>, CalendarOutcome), Refusal> {
     let stored = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?;
@@ -166,7 +161,7 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
 
 /// Sends the changed nights to the event feed and to `search`, and notifies `channels`.
 fn notify(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     room_type: &RoomType,
     calendar: &Calendar,

@@ -8,12 +8,11 @@ use contracts::reservations::{
 };
 use domain::text::is_blank;
 use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
-use group::Turn;
 use protocol::codec;
 
 use super::issue::seller;
 use super::{addressee, chain, lines, paid_part};
-use crate::Reservations;
+use crate::Turn;
 use crate::access::{require_staff, require_version};
 use crate::booking::{find, save};
 use crate::companies::ledger::{Ledger, entry_of};
@@ -45,10 +44,8 @@ struct Charges {
 }
 
 /// Records a payment. Where invoices are off, one that exceeds the open items is for the charges that are due, which are billed with it.
-pub(crate) fn record_payment(
-    turn: &mut Turn<'_, Reservations>,
-    request: RecordCompanyPayment,
-) -> Result<AccountEntry, Refusal> {
+#[group::handler]
+fn record_payment(turn: &mut Turn<'_>, request: RecordCompanyPayment) -> Result<AccountEntry, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
     let (company, refuses_excess) = (request.company, request.refuses_excess);
     let bill = InvoiceCompany {
@@ -80,10 +77,8 @@ pub(crate) fn record_payment(
 
 /// If the corrections exceed the new charges, as after a discount on the last stay, the invoices that they correct are replaced. The
 /// reply is the last credit note if no charge is left.
-pub(crate) fn invoice_company(
-    turn: &mut Turn<'_, Reservations>,
-    request: &InvoiceCompany,
-) -> Result<InvoiceStatus, Refusal> {
+#[group::handler]
+fn invoice_company(turn: &mut Turn<'_>, request: &InvoiceCompany) -> Result<InvoiceStatus, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
     let (mut request, mut note) = (request.clone(), None);
     let Charges { bookings, folio_lines, guests, mut draft, total, has_more } = loop {
@@ -174,7 +169,7 @@ pub(crate) fn invoice_company(
 
 /// Cancels a company's invoice. Its payments become unallocated credit, which is applied to the next invoice.
 pub(super) fn issue_credit_note(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     invoice: Invoice,
     company: CompanyId,
     expect: Option<u64>,
@@ -222,7 +217,7 @@ pub(super) fn issue_credit_note(
 
 /// Records a credit note on its invoice's reservations, whose charges can then be invoiced again.
 pub(super) fn mark_cancelled(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     ledger: Ledger,
     note: &InvoiceContent,
     cancelled: InvoiceId,
@@ -268,7 +263,7 @@ pub(super) fn item(content: &InvoiceContent) -> AccountItem {
 
 /// The charges up to the requested date, from as many of the earliest reservations as fit. A reservation is
 /// included whole or not at all.
-fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompany) -> Charges {
+fn charges(turn: &Turn<'_>, ledger: Ledger, request: &InvoiceCompany) -> Charges {
     let ids: Vec<ReservationId> = match request.reservation {
         Some(id) => vec![id],
         None => {

@@ -3,11 +3,10 @@
 use contracts::channels::ChannelPayment;
 use contracts::reservations::{GuestRecord, Invoice, InvoiceForm, Payer, Reservation, Source};
 use domain::{CompanyId, GuestId};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::state::{COMPANIES, GUESTS, RESERVATIONS};
-use crate::{Effect, Reservations, mail_limits};
+use crate::{Effect, Turn, mail_limits};
 
 pub(crate) fn email_of(
     reservation: &Reservation,
@@ -37,7 +36,7 @@ pub(crate) fn email_of(
 /// Mails a reservation's new document. Returns the time, or `None` if it has no recipient or is held back. The caller saves the
 /// reservation.
 pub(super) fn mail(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     payer: Payer,
     invoice: &Invoice,
@@ -54,7 +53,7 @@ pub(super) fn mail(
 }
 
 /// Mails a company's new document. If it is held back, its first reservation shows that, and staff can send it from there.
-pub(super) fn mail_company(turn: &mut Turn<'_, Reservations>, company: CompanyId, invoice: &Invoice) {
+pub(super) fn mail_company(turn: &mut Turn<'_>, company: CompanyId, invoice: &Invoice) {
     let content = &invoice.content;
     let email = turn.get(&COMPANIES, &(content.hotel, company)).and_then(|found| found.details.email);
     if mail_limits::admits(turn, content.hotel, mail_limits::Wording::of_invoice(invoice), email.as_deref()) {

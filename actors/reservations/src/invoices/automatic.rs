@@ -7,10 +7,9 @@ use contracts::reservations::{
     WithheldInvoice,
 };
 use domain::{Date, Hotel, HotelId, ReservationId};
-use group::Turn;
 
 use super::issue::{cancel_simplified, write_credit_note, write_invoice};
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::register::entries::home_of;
 use crate::booking::{find, save};
 use crate::books::state::BOOKS;
@@ -23,9 +22,9 @@ use crate::state::{
 const ROOMS_MAX: usize = 25;
 
 /// Issues the next batch of documents for closed days, and returns the number of rooms processed.
-pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize {
+pub(crate) fn issue_due(turn: &mut Turn<'_>, id: HotelId) -> usize {
     let Some(open_day) = turn.get(&BOOKS, &id).map(|books| books.open_day) else { return 0 };
-    let next = |turn: &Turn<'_, Reservations>| {
+    let next = |turn: &Turn<'_>| {
         turn.scan(&INVOICES_DUE, &(id,), 1).pop().map(|(key, ())| key).filter(|key| key.1 < open_day)
     };
     let Some(hotel) = next(turn).and_then(|_| turn.get(&HOTELS, &id)).map(|row| row.hotel) else { return 0 };
@@ -52,7 +51,7 @@ pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize
 
 /// Credits a reservation's invoices that are definitely wrong. Their charges are invoiced again when the day
 /// closes.
-pub(crate) fn credit_outdated(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn credit_outdated(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let Some(hotel) = turn.get(&HOTELS, &reservation.hotel).map(|row| row.hotel) else { return };
     let before = reservation.billing.invoices.clone();
@@ -64,11 +63,7 @@ pub(crate) fn credit_outdated(turn: &mut Turn<'_, Reservations>, id: Reservation
     }
 }
 
-fn credit(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: &Hotel,
-    reservation: &mut Reservation,
-) -> Result<(), Refusal> {
+fn credit(turn: &mut Turn<'_>, hotel: &Hotel, reservation: &mut Reservation) -> Result<(), Refusal> {
     if hotel.invoicing.disabled {
         return Err(Refusal::InvoicesDisabled);
     }
@@ -79,7 +74,7 @@ fn credit(
 }
 
 fn issue_for(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     mut reservation: Reservation,
     open_day: Date,
@@ -106,7 +101,7 @@ fn issue_for(
 }
 
 fn write_all(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     reservation: &mut Reservation,
     open_day: Date,
@@ -167,14 +162,14 @@ fn write_all(
     Ok(())
 }
 
-fn registered_buyer(turn: &Turn<'_, Reservations>, reservation: &Reservation, payer: Payer) -> Option<Buyer> {
+fn registered_buyer(turn: &Turn<'_>, reservation: &Reservation, payer: Payer) -> Option<Buyer> {
     let address = home_of(turn, reservation, payer)?;
     Some(Buyer { name: reservation.name_of_payer(payer).to_owned(), address, ..Buyer::default() })
 }
 
 /// The buyer of the booker's last invoice, if that was credited and one of its charges was corrected. Without a
 /// correction, the credit note may mean that the buyer was wrong.
-fn replaced_buyer(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Option<Buyer> {
+fn replaced_buyer(turn: &Turn<'_>, reservation: &Reservation) -> Option<Buyer> {
     let mut invoices = reservation.billing.invoices.iter();
     let last = invoices.rfind(|one| reservation.payer_of_invoice(one) == Payer::Booker)?;
     let is_corrected = reservation.folio.lines.iter().any(|line| {
@@ -189,7 +184,7 @@ fn replaced_buyer(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> O
 
 /// The letterhead for an automatic invoice. Only `search` has the logo, and a turn cannot query it, so this
 /// reuses the letterhead of the hotel's last document if that has a logo.
-pub(super) fn letterhead(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> String {
+pub(super) fn letterhead(turn: &Turn<'_>, hotel: &Hotel) -> String {
     let last = turn.get(&LAST_INVOICE, &hotel.id).and_then(|last| {
         let id = turn.get(&INVOICE_SEQUENCE, &(hotel.id, last.sequence))?;
         turn.get(&LETTERHEADS, &(hotel.id, turn.get(&INVOICES, &id)?.content.letterhead))

@@ -3,11 +3,10 @@
 
 use contracts::reservations::{Invoice, InvoiceContent, IssuedInvoice, Recipient, Refusal};
 use domain::{DocumentNumber, Hotel, Invoicing};
-use group::Turn;
 use protocol::codec;
 
 use super::issued;
-use crate::Reservations;
+use crate::Turn;
 use crate::books::{Entering, losses};
 use crate::state::{INVOICES, ISSUED_INVOICES, LAST_INVOICE, LastInvoice, LastNumber};
 
@@ -17,13 +16,13 @@ const TEST_PREFIX: &str = "TEST-";
 const BILL_PREFIX: &str = "BILL-";
 
 /// Refuses while the hotel's next number may have been issued already.
-pub(super) fn require_numbers(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> Result<(), Refusal> {
+pub(super) fn require_numbers(turn: &Turn<'_>, hotel: &Hotel) -> Result<(), Refusal> {
     if losses::numbers_wait(turn, hotel.id) { Err(Refusal::NumbersInDoubt) } else { Ok(()) }
 }
 
 /// Numbers a document, links it to the hotel's last one, and stores it.
 pub(super) fn append(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     mut content: InvoiceContent,
     recipient: Recipient,
@@ -49,12 +48,7 @@ pub(super) fn append(
 }
 
 /// Stores a hotel's next document, and posts its rounding difference to the journal.
-pub(super) fn store(
-    turn: &mut Turn<'_, Reservations>,
-    invoice: &Invoice,
-    issued: &IssuedInvoice,
-    entering: Entering,
-) {
+pub(super) fn store(turn: &mut Turn<'_>, invoice: &Invoice, issued: &IssuedInvoice, entering: Entering) {
     let InvoiceContent { id, hotel, .. } = invoice.content;
     let last =
         after(turn.get(&LAST_INVOICE, &hotel).unwrap_or_default(), invoice, losses::series(turn, hotel));

@@ -7,8 +7,6 @@ use contracts::reservations::{
     ALLOCATIONS_MAX, COMPANY_INVOICE_LINES_MAX, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices,
     InvalidField, Invoice, InvoiceContent, InvoiceOriginal, Invoiced, Refusal, Reservation,
 };
-use contracts::scope;
-use group::Turn;
 
 use super::chain;
 use super::issued::is_unchanged;
@@ -16,14 +14,11 @@ use crate::booking::{find, save};
 use crate::books::Entering;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::state::{INVOICES, INVOICES_BY_CHANGE, LAST_INVOICE, LETTERHEADS};
-use crate::{Reservations, access, clock};
+use crate::{Turn, clock};
 
-pub(crate) fn import_invoices(
-    turn: &mut Turn<'_, Reservations>,
-    request: ImportInvoices,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn import_invoices(turn: &mut Turn<'_>, request: ImportInvoices) -> Result<(), Refusal> {
     let ImportInvoices { hotel, originals } = request;
-    access::require(turn.caller(), hotel, scope::IMPORTS_WRITE)?;
     let mut last = turn.get(&LAST_INVOICE, &hotel).unwrap_or_default();
     let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     let mut ids = BTreeSet::new();

@@ -8,17 +8,16 @@ use contracts::reservations::{
     TransferredEntry,
 };
 use domain::{CompanyId, Hotel};
-use group::Turn;
 
 use super::account::{item, mark_cancelled};
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::{find, save, settlements};
 use crate::companies::ledger::{Ledger, last_entry};
 use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE};
 
 /// Adds the next entry to a company's account. A refusal discards the turn's writes.
 pub(crate) fn insert(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     moved: TransferredEntry,
 ) -> Result<(), InvalidField> {
@@ -95,7 +94,7 @@ fn is_entry_of(entry: &AccountEntry, content: &InvoiceContent) -> bool {
 /// Records an invoice on its reservations. Its lines must be the company's charges, be on no other invoice,
 /// and add up to its total.
 fn take_charges(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     ledger: Ledger,
     company: CompanyId,
     Invoice { content, recipient, .. }: &Invoice,

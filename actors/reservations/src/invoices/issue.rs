@@ -5,24 +5,19 @@ use contracts::reservations::{
     InvoiceContent, InvoiceForm, InvoiceGap, InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote,
     IssueInvoice, Payer, PostalAddress, Recipient, Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
 };
-use contracts::scope;
 use domain::text::is_language_tag;
 use domain::{Date, DocumentNumber, Hotel, InvoiceId};
-use group::Turn;
 
 use super::{chain, lines, paid_part, status};
 use crate::access::require_version;
 use crate::booking::dues::collect;
-use crate::booking::{find_with_scope, require_guest, save};
+use crate::booking::{require_guest, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, frame, zone};
 
-pub(crate) fn issue_invoice(
-    turn: &mut Turn<'_, Reservations>,
-    request: IssueInvoice,
-) -> Result<InvoiceStatus, Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::BILLING_WRITE)?;
-    require_version(reservation.version, request.expect)?;
+#[group::handler]
+fn issue_invoice(turn: &mut Turn<'_>, request: IssueInvoice) -> Result<InvoiceStatus, Refusal> {
+    let (mut reservation, _) = frame::open(turn, &request)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let form = if request.buyer == Buyer::default() { InvoiceForm::Simplified } else { InvoiceForm::Written };
     // A simplified invoice names nobody, so it can follow an erasure.
@@ -51,7 +46,7 @@ pub(crate) fn issue_invoice(
 
 /// Issues an invoice and records it on the reservation. The caller saves the reservation.
 pub(super) fn write_invoice(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     reservation: &mut Reservation,
     payer: Payer,
@@ -161,10 +156,8 @@ pub(super) fn write_invoice(
     Ok(invoice)
 }
 
-pub(crate) fn issue_credit_note(
-    turn: &mut Turn<'_, Reservations>,
-    request: &IssueCreditNote,
-) -> Result<InvoiceStatus, Refusal> {
+#[group::handler]
+fn issue_credit_note(turn: &mut Turn<'_>, request: &IssueCreditNote) -> Result<InvoiceStatus, Refusal> {
     let invoice = turn.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
     let id = match invoice.content.subject {
         InvoiceSubject::Reservation(id) => id,
@@ -172,7 +165,7 @@ pub(crate) fn issue_credit_note(
             return super::account::issue_credit_note(turn, invoice, company, request.expect);
         }
     };
-    let mut reservation = match find_with_scope(turn, id, scope::BILLING_WRITE) {
+    let mut reservation = match frame::find_permitted(turn, id, protocol::Request::access(request)) {
         Err(Refusal::NoSuchReservation) => return Err(Refusal::NoSuchInvoice),
         found => found?,
     };
@@ -197,7 +190,7 @@ pub(crate) fn issue_credit_note(
 /// Credits a payer's simplified invoices, or only those with one of the `lines`, so that an invoice of this
 /// form can replace them.
 pub(super) fn cancel_simplified(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     reservation: &mut Reservation,
     payer: Payer,
@@ -219,7 +212,7 @@ fn with_lines<'a>(documents: impl Iterator<Item = &'a Invoiced>, lines: Option<&
 /// Credits a valid invoice. The caller saves the reservation. `form` only determines whether a member of
 /// staff is recorded as the author.
 pub(super) fn write_credit_note(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     reservation: &mut Reservation,
     id: InvoiceId,
@@ -262,7 +255,7 @@ pub(super) fn write_credit_note(
 
 /// The author of a document. Automatic documents have none, even if a caller triggered them by advancing a
 /// test clock.
-fn author(turn: &Turn<'_, Reservations>, form: InvoiceForm) -> String {
+fn author(turn: &Turn<'_>, form: InvoiceForm) -> String {
     if form == InvoiceForm::Written { turn.caller().effective_subject().to_owned() } else { String::new() }
 }
 

@@ -20,7 +20,8 @@ use crate::state::{
 /// A page of originals ends once its texts have this many bytes.
 const PAGE_BYTES: usize = 1 << 20;
 
-pub(crate) fn get_invoice(
+#[group::handler]
+fn get_invoice(
     view: &View<'_>,
     caller: &Principal,
     request: &GetInvoice,
@@ -50,7 +51,8 @@ pub(crate) fn document(
     InvoiceDocument { status, issued, letterhead: letterhead.unwrap_or_default() }
 }
 
-pub(crate) fn list_originals(
+#[group::handler]
+fn list_originals(
     view: &View<'_>,
     caller: &Principal,
     request: &ListInvoiceOriginals,
@@ -91,7 +93,8 @@ fn of_company(view: &View<'_>, invoice: Invoice) -> InvoiceStatus {
     super::account::status(invoice, key.and_then(|key| view.get(&ACCOUNT_ENTRIES, &key)).as_ref())
 }
 
-pub(crate) fn list_of_reservation(
+#[group::handler]
+fn list_of_reservation(
     view: &View<'_>,
     caller: &Principal,
     request: &ListReservationInvoices,
@@ -104,12 +107,8 @@ pub(crate) fn list_of_reservation(
     Ok(found.filter(|status| is_shown_to(caller, status)).collect())
 }
 
-pub(crate) fn list_of_hotel(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListInvoices,
-) -> Result<Vec<InvoiceStatus>, Refusal> {
-    access::require(caller, request.hotel, scope::INVOICES_READ)?;
+#[group::handler]
+fn list_of_hotel(view: &View<'_>, request: &ListInvoices) -> Result<Vec<InvoiceStatus>, Refusal> {
     let ListInvoices { hotel, before, only_open, limit, filter, before_updated_at } = *request;
     let read = |id: InvoiceId| {
         let invoice = view

@@ -3,14 +3,13 @@
 
 use contracts::reservations::{Figures, InvoiceContent, LedgerAccount, Measure, Origin, Subject};
 use domain::{TaxKey, TaxKind};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::books::{Books, Dated, Entering};
 use crate::state::RESERVATIONS;
 
 /// Posts a new invoice's rounding differences, or reverses them for a credit note.
-pub(super) fn enter(turn: &mut Turn<'_, Reservations>, content: &InvoiceContent, entering: Entering) {
+pub(super) fn enter(turn: &mut Turn<'_>, content: &InvoiceContent, entering: Entering) {
     let mut figures = Figures::default();
     let sign = if content.cancels.is_some() { -1 } else { 1 };
     for vat in &content.vat {

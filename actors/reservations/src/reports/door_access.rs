@@ -15,11 +15,8 @@ use crate::rooms::segments;
 use crate::state::{RESERVATIONS, ROOMS};
 use crate::{access, clock, zone};
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListDoorAccess,
-) -> Result<Vec<StayProgress>, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListDoorAccess) -> Result<Vec<StayProgress>, Refusal> {
     if !staff_may(caller, request.hotel, scope::RESERVATIONS_READ) {
         access::require(caller, request.hotel, scope::STAYS_READ)?;
     }

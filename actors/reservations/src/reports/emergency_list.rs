@@ -5,28 +5,22 @@ use contracts::reservations::{
     BookingNumber, Condition, DayList, EmergencyList, GetEmergencyList, ListedStay, Refusal, RoomStatus,
     StayStatus,
 };
-use contracts::scope;
 use domain::{Date, Hotel};
 use group::View;
 use guest_texts::{Locale, text};
-use protocol::Principal;
 use serde_json::{Value, json};
 
 use crate::booking::lists::day_list::Reader;
 use crate::hotel::queries::{business_date, hotel};
 use crate::rooms::queries::statuses;
 use crate::state::GUESTS;
-use crate::{access, clock, zone};
+use crate::{clock, zone};
 
 /// The days after today whose arrivals are listed: enough for a weekend without the server.
 const DAYS_AHEAD: i32 = 3;
 
-pub(crate) fn get(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetEmergencyList,
-) -> Result<EmergencyList, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn get(view: &View<'_>, request: &GetEmergencyList) -> Result<EmergencyList, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     let locale =
         request.language.as_deref().map_or_else(|| guest_texts::hotel_locale(&hotel), guest_texts::locale);

@@ -6,21 +6,15 @@ pub(crate) mod night_audit;
 mod sums;
 
 use contracts::reservations::{Comparison, GetReport, Nights, Refusal};
-use contracts::scope;
 use domain::Date;
 use group::View;
-use protocol::Principal;
 
 use crate::books::{Books, days};
+use crate::hotel;
 use crate::inventory::calendar::check_bounds;
-use crate::{access, hotel};
 
-pub(crate) fn get_report(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetReport,
-) -> Result<Comparison, Refusal> {
-    access::require(caller, request.hotel, scope::REPORTS_READ)?;
+#[group::handler]
+fn get_report(view: &View<'_>, request: &GetReport) -> Result<Comparison, Refusal> {
     check_bounds(request.nights)?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let last_year = Nights { from: a_year_before(request.nights.from), to: a_year_before(request.nights.to) };

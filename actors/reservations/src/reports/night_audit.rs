@@ -6,12 +6,9 @@ use contracts::reservations::{
     AuditTask, CALENDAR_NIGHTS_MAX, Day, DayList, GetDay, GetNightAudit, ListedStay, Night, NightAudit,
     Nights, Overbooking, Refusal, Room, StayStatus, TASKS_LISTED_MAX,
 };
-use contracts::scope;
 use domain::{Date, Hotel, ReservationId};
 use group::View;
-use protocol::Principal;
 
-use crate::access;
 use crate::booking::is_cancelled_at_portal;
 use crate::booking::lists::day_list::{self, Reader};
 use crate::booking::lists::stay_index::{ANY_DATE, with_status};
@@ -24,18 +21,14 @@ use crate::indexes::{
 use crate::inventory::calendar::Calendar;
 use crate::room_state::numbered_types;
 
-pub(crate) fn get_night_audit(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetNightAudit,
-) -> Result<NightAudit, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn get_night_audit(view: &View<'_>, request: &GetNightAudit) -> Result<NightAudit, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     Ok(audit(view, &hotel, &mut Reader::new(view, &hotel)))
 }
 
-pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetDay) -> Result<Day, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn get_day(view: &View<'_>, request: &GetDay) -> Result<Day, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     let mut reader = Reader::new(view, &hotel);
     let mut lists: Vec<(DayList, Vec<ListedStay>)> = Vec::new();

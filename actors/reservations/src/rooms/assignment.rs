@@ -7,14 +7,13 @@
 
 use contracts::reservations::{Night, Refusal, Reservation, Room, Stay, StayState};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
-use group::Turn;
 
 use super::segments::{self, Row};
 use super::{closures, layout, mark_dirty, vacancies};
 use crate::events::versions;
 use crate::room_state::{self, NO_ROOM, ROOM_COUNTS};
 use crate::state::{RESERVATIONS, ROOMS, Segment};
-use crate::{Reservations, chart_changes, clock};
+use crate::{Turn, chart_changes, clock};
 
 /// How many days before and after the changed nights other stays may be moved or assigned.
 pub(super) const MARGIN_DAYS: i32 = 14;
@@ -28,10 +27,10 @@ const SEARCHED_MAX: usize = 200;
 /// Writes a reservation, and returns it with its assigned rooms. `before` is the stored
 /// version.
 pub(crate) fn write(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     mut after: Reservation,
-    today: impl FnOnce(&Turn<'_, Reservations>, &Reservation) -> Date,
+    today: impl FnOnce(&Turn<'_>, &Reservation) -> Date,
 ) -> Reservation {
     let hotel = after.hotel;
     let id = after.id;
@@ -68,7 +67,7 @@ pub(crate) fn write(
 
 /// The rows in a room of reservations other than `own`, or the first night on which it is out of order.
 fn others_in(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     own: ReservationId,
     room: &Room,
     from: Date,
@@ -83,13 +82,13 @@ fn others_in(
 }
 
 /// The rows of the stays in a room from `from` to before `until`.
-pub(crate) fn stays_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, until: Date) -> Vec<Row> {
+pub(crate) fn stays_in(turn: &Turn<'_>, room: &Room, from: Date, until: Date) -> Vec<Row> {
     segments::in_room(turn, (room.room_type, room.id), from, until)
 }
 
 /// Unassigns rooms that are not free, as can happen when a reservation takes nights again or an import names
 /// a room.
-fn drop_taken_rooms(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+fn drop_taken_rooms(turn: &Turn<'_>, reservation: &mut Reservation) {
     let mut kept: Vec<Row> = Vec::new();
     for row @ ((room_type, until, ..), segment) in segments::of_reservation(reservation) {
         let Some(room) = segment.room else { continue };
@@ -115,7 +114,7 @@ fn shares_room(((_, until, ..), one): &Row, ((_, other_until, ..), other): &Row)
 /// Gives a stay's added nights the same room as the adjacent nights. If the guests are in that room or were
 /// promised it, they displace movable stays, whose rows are returned. A movable stay is unassigned instead,
 /// so that it is not split.
-fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> Vec<Row> {
+fn continue_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation) -> Vec<Row> {
     let mut displaced = Vec::new();
     for (key @ (room_type, until, _, stay), segment) in segments::of_reservation(reservation) {
         let own = segments::of_reservation(reservation);
@@ -161,7 +160,7 @@ pub(super) fn require_movable(rows: &[Row], from: Date) -> Result<(), Refusal> {
 /// # Errors
 /// If one of them cannot be moved, or a room is out of order.
 pub(crate) fn successors(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     released: &[Night],
 ) -> Result<Vec<Row>, Refusal> {
@@ -183,29 +182,25 @@ pub(crate) fn successors(
 
 /// Stores a stay temporarily, with no other effects. The caller must restore the previous
 /// stay before saving the reservation.
-pub(crate) fn store_stay(turn: &mut Turn<'_, Reservations>, id: ReservationId, stay: &Stay) {
+pub(crate) fn store_stay(turn: &mut Turn<'_>, id: ReservationId, stay: &Stay) {
     let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
     reservation.stays.iter_mut().filter(|old| old.number == stay.number).for_each(|old| old.clone_from(stay));
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
 }
 
 /// Gives a stored segment another room.
-pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row: Row, room: Option<RoomId>) {
+pub(crate) fn move_to(turn: &mut Turn<'_>, row: Row, room: Option<RoomId>) {
     place(turn, row, room, None);
 }
 
 /// [`move_to`], but leaves the chart's change of the `saved` reservation to [`write()`].
-fn place(turn: &mut Turn<'_, Reservations>, row: Row, room: Option<RoomId>, saved: Option<ReservationId>) {
+fn place(turn: &mut Turn<'_>, row: Row, room: Option<RoomId>, saved: Option<ReservationId>) {
     place_all(turn, &[(row, room)], saved);
 }
 
 /// Stores all moves before it recounts any room. Until the last move, a room may have two stays on one night, and
 /// [`segments::in_room`] would miss one of them.
-fn place_all(
-    turn: &mut Turn<'_, Reservations>,
-    moves: &[(Row, Option<RoomId>)],
-    saved: Option<ReservationId>,
-) {
+fn place_all(turn: &mut Turn<'_>, moves: &[(Row, Option<RoomId>)], saved: Option<ReservationId>) {
     let mut changed = Vec::new();
     for &(row @ ((.., id, _), _), room) in moves {
         let Some(before) = turn.get(&RESERVATIONS, &id) else { continue };
@@ -225,7 +220,7 @@ fn place_all(
 /// Assigns rooms to unassigned stays around the nights of these rows. `saved` is a reservation that already
 /// has a new version from this turn.
 pub(crate) fn fill_around(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     rows: &[Row],
     today: Date,
@@ -249,17 +244,12 @@ pub(crate) fn fill_around(
 }
 
 /// Assigns rooms to all current and future unassigned stays of a room type.
-pub(crate) fn fill_all(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    room_type: RoomTypeId,
-    today: Date,
-) {
+pub(crate) fn fill_all(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId, today: Date) {
     fill(turn, hotel, room_type, (today.plus_days(-StayDates::NIGHTS_MAX), Date(i32::MAX)), today, None);
 }
 
 fn fill(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     room_type: RoomTypeId,
     (from, until): (Date, Date),
@@ -300,7 +290,7 @@ fn fill(
 /// Places stays on the board of all rooms of a type, and returns the rows that got another room. Those that do not
 /// fit remain in `waiting`.
 fn rearrange(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     room_type: RoomTypeId,
     (from, until): (Date, Date),
@@ -327,7 +317,7 @@ fn rearrange(
 /// Assigns stays of one room type to the closed rooms for which `claim` holds, and returns whether any were
 /// assigned.
 fn fill_closed(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: HotelId,
     waiting: &[Row],
     claim: closures::Claim,
@@ -351,7 +341,7 @@ fn fill_closed(
     has_placed
 }
 
-pub(super) fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(super) fn announce_move(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
     let mut after = before.clone();
     let now = clock::now(turn, before.hotel);

@@ -33,7 +33,8 @@ pub(crate) fn open(
     hotel(view, id)
 }
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetTapeChart) -> Result<TapeChart, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetTapeChart) -> Result<TapeChart, Refusal> {
     let nights = request.nights;
     let hotel = open(view, caller, request.hotel, nights)?.hotel;
     let mut rows: Vec<_> = queries::rows(view, &hotel, nights.from, nights.to.plus_days(1)).collect();
@@ -41,11 +42,8 @@ pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetTapeChart) -
     Ok(chart(view, queries::statuses(view, &hotel), rows, nights))
 }
 
-pub(crate) fn get_rows(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetChartRows,
-) -> Result<TapeChart, Refusal> {
+#[group::handler]
+fn get_rows(view: &View<'_>, caller: &Principal, request: &GetChartRows) -> Result<TapeChart, Refusal> {
     let nights = request.nights;
     let hotel = open(view, caller, request.hotel, nights)?.hotel;
     let today = business_date(view, &hotel);

@@ -18,11 +18,8 @@ use crate::hotel::queries::business_date;
 use crate::inventory::calendar::Calendar;
 use crate::state::{CHART_CHANGES, CHART_REVISIONS, ChartPart, ROOMS, short_hash};
 
-pub(crate) fn get(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetChartChanges,
-) -> Result<ChartChanges, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetChartChanges) -> Result<ChartChanges, Refusal> {
     let nights = request.nights;
     let row = chart::open(view, caller, request.hotel, nights)?;
     let hotel = &row.hotel;

@@ -6,16 +6,16 @@
 
 use contracts::reservations::{Closure, NightSet, Nights, Room, RoomNights, Source};
 use domain::{Date, HotelId, RoomId};
-use group::{Turn, View};
+use group::View;
 
 use super::segments::{self, Row};
 use crate::feed_state::FeedState;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
 use crate::state::{FEEDS, RESERVATIONS, ROOMS};
-use crate::{Reservations, chart_changes, clock};
+use crate::{Turn, chart_changes, clock};
 
-pub(crate) fn feeds_in_turn(turn: &Turn<'_, Reservations>, room: &Room) -> Vec<FeedState> {
+pub(crate) fn feeds_in_turn(turn: &Turn<'_>, room: &Room) -> Vec<FeedState> {
     room.feeds.iter().filter_map(|feed| turn.get(&FEEDS, &(room.hotel, *feed))).collect()
 }
 
@@ -29,7 +29,7 @@ pub(crate) fn of_feeds<'a>(feeds: impl IntoIterator<Item = &'a FeedState>) -> Ni
 }
 
 /// The nights on which the portal of a reservation has closed a room.
-pub(crate) fn of_source(turn: &Turn<'_, Reservations>, room: &Room, source: &Source) -> NightSet {
+pub(crate) fn of_source(turn: &Turn<'_>, room: &Room, source: &Source) -> NightSet {
     of_feeds(feeds_in_turn(turn, room).iter().filter(|feed| feed.is_source(source)))
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn occupied(room: &Room, rows: &[Row]) -> NightSet {
     stays.chain(room.outages.iter().map(|outage| outage.nights)).collect()
 }
 
-pub(super) fn occupied_within(turn: &Turn<'_, Reservations>, room: &Room, nights: Nights) -> NightSet {
+pub(super) fn occupied_within(turn: &Turn<'_>, room: &Room, nights: Nights) -> NightSet {
     let stays = segments::in_room(turn, (room.room_type, room.id), nights.from, nights.to.plus_days(1));
     occupied(room, &stays).within(nights)
 }
@@ -51,12 +51,7 @@ pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> RoomNights {
 
 /// Recalculates a stored room's closed nights, their inventory and its vacancies, for `nights` or, with `None`,
 /// for all nights.
-pub(crate) fn recount(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    room: RoomId,
-    nights: Option<&NightSet>,
-) {
+pub(crate) fn recount(turn: &mut Turn<'_>, hotel: HotelId, room: RoomId, nights: Option<&NightSet>) {
     let Some(mut room) = turn.get(&ROOMS, &(hotel, room)) else { return };
     let part = |all: &NightSet| nights.map_or_else(|| all.clone(), |nights| nights.intersection(all));
     let before = part(&room.closed);
@@ -75,7 +70,7 @@ pub(crate) fn recount(
 }
 
 /// Recounts closures after stays have entered or left the rooms of these rows.
-pub(super) fn follow(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[Row]) {
+pub(super) fn follow(turn: &mut Turn<'_>, hotel: HotelId, rows: &[Row]) {
     for row in rows {
         if let Some(room) = row.1.room {
             recount(turn, hotel, room, Some(&NightSet::of(vec![segments::nights(row)])));
@@ -84,20 +79,16 @@ pub(super) fn follow(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[
 }
 
 /// Decides whether a stay belongs in a closed room.
-pub(super) type Claim = fn(&Turn<'_, Reservations>, &Room, &Row) -> bool;
+pub(super) type Claim = fn(&Turn<'_>, &Room, &Row) -> bool;
 
 /// Whether the closure is this same booking, which has also arrived through an import or a channel manager.
-pub(super) fn is_same_booking(
-    turn: &Turn<'_, Reservations>,
-    room: &Room,
-    row @ ((.., id, _), _): &Row,
-) -> bool {
+pub(super) fn is_same_booking(turn: &Turn<'_>, room: &Room, row @ ((.., id, _), _): &Row) -> bool {
     let closed = turn.get(&RESERVATIONS, id).map(|found| of_source(turn, room, &found.origin.source));
     closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
 }
 
 /// Whether the closure took a room that was already held or sold.
-pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Row) -> bool {
+pub(super) fn has_displaced(turn: &Turn<'_>, room: &Room, row: &Row) -> bool {
     let nights = segments::nights(row);
     let own = room_nights::inventory(turn, room.room_type);
     let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
@@ -108,12 +99,7 @@ pub(super) fn has_displaced(turn: &Turn<'_, Reservations>, room: &Room, row: &Ro
 }
 
 /// A room that is free for a stay apart from closures, and for which `claim` holds.
-pub(super) fn claimed_room(
-    turn: &Turn<'_, Reservations>,
-    rooms: &[Room],
-    row: &Row,
-    claim: Claim,
-) -> Option<RoomId> {
+pub(super) fn claimed_room(turn: &Turn<'_>, rooms: &[Room], row: &Row, claim: Claim) -> Option<RoomId> {
     let nights = segments::nights(row);
     let mut closed = rooms.iter().filter(|room| !room.closed.within(nights).is_empty());
     closed

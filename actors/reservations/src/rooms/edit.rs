@@ -4,25 +4,25 @@ use std::collections::BTreeSet;
 
 use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{
-    AddRooms, Condition, InvalidField, NUMBERED_ROOMS_MAX, NightSet, ROOM_NUMBER_CHARS_MAX, Refusal,
-    RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
+    AddRooms, Condition, InvalidField, ManagedHotel, NUMBERED_ROOMS_MAX, NightSet, PutHotel,
+    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
 };
 use contracts::scope;
 use domain::text::{is_blank, lower_case};
 use domain::{Date, HotelId, RoomId, RoomTypeId};
-use group::Turn;
 
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
 use super::segments::Row;
 use super::{closures, delete, find, outages, save, save_all, signature, vacancies};
+use crate::Turn;
 use crate::access::require_version;
+use crate::frame::admit;
 use crate::room_state::{ROOM_COUNTS, ROOM_NUMBERS};
 use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
-use crate::{Reservations, access};
 
-pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
+#[group::handler]
+fn add(turn: &mut Turn<'_>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
     let AddRooms { hotel, rooms } = request;
-    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     let condition_set = signature(turn, hotel)?;
     let counts = turn.scan(&ROOM_COUNTS, &(hotel,), NUMBERED_ROOMS_MAX);
     if counts.iter().map(|(_, count)| *count as usize).sum::<usize>() + rooms.len() > NUMBERED_ROOMS_MAX {
@@ -65,7 +65,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
     Ok(added)
 }
 
-pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> Result<Room, Refusal> {
+#[group::handler]
+fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
     let mut room = find(turn, hotel, room, scope::HOTEL_WRITE)?;
     require_version(room.version, expect)?;
@@ -89,7 +90,8 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> 
     Ok(room)
 }
 
-pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) -> Result<(), Refusal> {
+#[group::handler]
+fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::HOTEL_WRITE)?;
     require_version(room.version, request.expect)?;
     let today = signature(turn, room.hotel)?.date;
@@ -108,11 +110,7 @@ pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) ->
 
 /// A room type has lost a numbered room. If all of its rooms had numbers, it sells no more than are left. That is refused if more are
 /// booked, which drops the turn's writes.
-fn limit_to_doors(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    room_type: RoomTypeId,
-) -> Result<(), Refusal> {
+fn limit_to_doors(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId) -> Result<(), Refusal> {
     let doors = turn.get(&ROOM_COUNTS, &(hotel, room_type)).unwrap_or(0) as u32;
     let mut hotel = turn.get(&crate::state::HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let Some(own) = hotel.room_types.iter_mut().find(|own| own.id == room_type && own.rooms == doors + 1)
@@ -123,10 +121,8 @@ fn limit_to_doors(
     crate::hotel::put::put(turn, hotel, contracts::reservations::Precondition::None).map(drop)
 }
 
-pub(crate) fn set_condition(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SetCondition,
-) -> Result<Room, Refusal> {
+#[group::handler]
+fn set_condition(turn: &mut Turn<'_>, request: &SetCondition) -> Result<Room, Refusal> {
     let room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
     require_version(room.version, request.expect)?;
     let condition_set = signature(turn, room.hotel)?;
@@ -135,10 +131,8 @@ pub(crate) fn set_condition(
     Ok(room)
 }
 
-pub(crate) fn replace_feed_key(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReplaceFeedKey,
-) -> Result<Room, Refusal> {
+#[group::handler]
+fn replace_feed_key(turn: &mut Turn<'_>, request: &ReplaceFeedKey) -> Result<Room, Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::FEEDS_WRITE)?;
     room.feed_keys_replaced += 1;
     save(turn, &room);
@@ -146,7 +140,7 @@ pub(crate) fn replace_feed_key(
 }
 
 /// A room's current and future stays, if all of them can be moved.
-fn future_stays(turn: &Turn<'_, Reservations>, room: &Room, today: Date) -> Result<Vec<Row>, Refusal> {
+fn future_stays(turn: &Turn<'_>, room: &Room, today: Date) -> Result<Vec<Row>, Refusal> {
     let stays = stays_in(turn, room, today, Date(i32::MAX));
     require_movable(&stays, today)?;
     Ok(stays)
@@ -154,7 +148,7 @@ fn future_stays(turn: &Turn<'_, Reservations>, room: &Room, today: Date) -> Resu
 
 /// Removes a room from its room type: its stays are unassigned, and its outages and closures release their
 /// inventory.
-fn vacate(turn: &mut Turn<'_, Reservations>, room: &mut Room, stays: &[Row]) {
+fn vacate(turn: &mut Turn<'_>, room: &mut Room, stays: &[Row]) {
     stays.iter().for_each(|row| move_to(turn, *row, None));
     // Read the room again: unassigning its stays may have added closed nights.
     let closed = turn.get(&ROOMS, &(room.hotel, room.id)).map(|stored| stored.closed).unwrap_or_default();
@@ -166,7 +160,7 @@ fn vacate(turn: &mut Turn<'_, Reservations>, room: &mut Room, stays: &[Row]) {
 }
 
 fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     own: Option<RoomId>,
     number: &str,
@@ -182,4 +176,18 @@ fn check(
         return Ok(());
     };
     Err(Refusal::Invalid(why))
+}
+
+/// Rooms come second, because they need their room types. If they are refused, the whole turn is rolled back.
+#[group::handler]
+fn put_hotel(
+    turn: &mut Turn<'_>,
+    PutHotel { hotel, expect, rooms }: PutHotel,
+) -> Result<ManagedHotel, Refusal> {
+    let stored = crate::hotel::put::put(turn, hotel, expect)?;
+    if !rooms.is_empty() {
+        admit(turn.caller(), Some(stored.hotel.id.0), <AddRooms as protocol::FixedAccess>::ACCESS)?;
+        add(turn, AddRooms { hotel: stored.hotel.id, rooms })?;
+    }
+    Ok(stored)
 }

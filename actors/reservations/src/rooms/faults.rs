@@ -2,13 +2,13 @@
 
 use contracts::reservations::{CloseFault, InvalidField, ROOM_FAULTS_MAX, Refusal, ReportFault, RoomFault};
 use contracts::scope;
-use group::Turn;
 
 use super::outages::check_reason;
 use super::{find, signature};
-use crate::{Reservations, access, chart_changes};
+use crate::{Turn, access, chart_changes};
 
-pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFault) -> Result<(), Refusal> {
+#[group::handler]
+fn report(turn: &mut Turn<'_>, request: ReportFault) -> Result<(), Refusal> {
     let ReportFault { hotel, room, description } = request;
     let mut room = find(turn, hotel, room, scope::ROOMS_WRITE)?;
     check_reason(&description)?;
@@ -23,7 +23,8 @@ pub(crate) fn report(turn: &mut Turn<'_, Reservations>, request: ReportFault) ->
     Ok(())
 }
 
-pub(crate) fn close(turn: &mut Turn<'_, Reservations>, request: &CloseFault) -> Result<(), Refusal> {
+#[group::handler]
+fn close(turn: &mut Turn<'_>, request: &CloseFault) -> Result<(), Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
     let Some(index) = room.faults.iter().position(|fault| fault.description == request.description) else {
         return Ok(());

@@ -9,19 +9,14 @@ use domain::{BookedExtra, Date, Hotel};
 use group::View;
 use protocol::Principal;
 
-use crate::access;
 use crate::booking::lists::day_list;
 use crate::hotel::queries::hotel;
 use crate::inventory::calendar::check_bounds;
 use crate::state::RESERVATIONS;
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListHeadCounts,
-) -> Result<Vec<HeadCount>, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, caller: &Principal, request: &ListHeadCounts) -> Result<Vec<HeadCount>, Refusal> {
     let night = request.night;
-    access::require(caller, request.hotel, scope::ROOMS_READ)?;
     check_bounds(Nights { from: night, to: night })?;
     let hotel = hotel(view, request.hotel)?.hotel;
     let reads_names = staff_may(caller, hotel.id, scope::RESERVATIONS_READ);

@@ -4,17 +4,16 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{NUMBERED_ROOMS_MAX, Refusal, Room};
 use domain::{Date, HotelId, RoomTypeId};
-use group::Turn;
 
 use super::assignment::MARGIN_DAYS;
 use super::board::{Block, Board, Lane};
 use super::segments::{self, Row};
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{ROOMS, Segment};
 
 /// The board with the `rows` that have a room, and the room of each lane.
 pub(super) fn board(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     room_type: RoomTypeId,
     rows: &[Row],
@@ -48,7 +47,7 @@ pub(super) fn block(rows: &[Row], index: usize) -> Block {
 
 /// Refuses a move that would leave a `displaced` stay without a room. `moved` has all new rows of the stays that move.
 pub(crate) fn require_rooms_for(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     displaced: &[Row],
     moved: &[Row],

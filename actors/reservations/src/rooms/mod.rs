@@ -21,37 +21,31 @@ pub(crate) mod vacancies;
 use contracts::events::EventType;
 use contracts::reservations::{Condition, Refusal, Room, Signature};
 use domain::{HotelId, RoomId};
-use group::Turn;
 
 use crate::room_state::TAKEN_NIGHTS;
 use crate::state::{HOTELS, ROOMS};
-use crate::{Reservations, access, chart_changes, clock, events, zone};
+use crate::{Turn, access, chart_changes, clock, events, zone};
 
 /// The room, if the caller has the scope at its hotel.
-pub(crate) fn find(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    room: RoomId,
-    scope: &str,
-) -> Result<Room, Refusal> {
+pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
     access::require(turn.caller(), hotel, scope)?;
     turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)
 }
 
 /// The caller and the time at a hotel.
-pub(crate) fn signature(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<Signature, Refusal> {
+pub(crate) fn signature(turn: &Turn<'_>, hotel: HotelId) -> Result<Signature, Refusal> {
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let at = clock::now(turn, hotel.id);
     let date = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), at);
     Ok(Signature { by: turn.caller().effective_subject().to_owned(), at, date })
 }
 
-fn save(turn: &mut Turn<'_, Reservations>, room: &Room) {
+fn save(turn: &mut Turn<'_>, room: &Room) {
     save_all(turn, room.hotel, std::slice::from_ref(room));
 }
 
 /// Writes rooms of a hotel with the time of their change, and publishes their events in one message.
-fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
+fn save_all(turn: &mut Turn<'_>, hotel: HotelId, rooms: &[Room]) {
     let now = clock::now(turn, hotel);
     let mut events = Vec::new();
     for room in rooms {
@@ -66,7 +60,7 @@ fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
     }
 }
 
-fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
+fn delete(turn: &mut Turn<'_>, room: &Room) {
     let now = clock::now(turn, room.hotel);
     turn.remove(&ROOMS, &(room.hotel, room.id));
     turn.remove(&TAKEN_NIGHTS, &(room.hotel, room.id));
@@ -76,7 +70,7 @@ fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
 }
 
 /// Marks a room as dirty after its guests have left.
-pub(crate) fn mark_dirty(turn: &mut Turn<'_, Reservations>, hotel: HotelId, room: RoomId) {
+pub(crate) fn mark_dirty(turn: &mut Turn<'_>, hotel: HotelId, room: RoomId) {
     if let (Some(room), Ok(condition_set)) = (turn.get(&ROOMS, &(hotel, room)), signature(turn, hotel)) {
         save(turn, &Room { version: room.version + 1, condition: Condition::Dirty, condition_set, ..room });
     }

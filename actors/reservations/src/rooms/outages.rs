@@ -8,7 +8,6 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::text::is_blank;
 use domain::{Date, Inventory};
-use group::Turn;
 
 use super::assignment::{announce_move, fill_all, fill_around, move_to, require_movable, stays_in};
 use super::segments::{self, Row};
@@ -17,13 +16,14 @@ use crate::access::require_version;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
 use crate::state::ROOMS;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// The maximum number of outages stored per room. A new one replaces the oldest, whose nights then count as
 /// available in reports again.
 const OUTAGES_MAX: usize = 100;
 
-pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Result<Room, Refusal> {
+#[group::handler]
+fn add(turn: &mut Turn<'_>, request: AddOutage) -> Result<Room, Refusal> {
     let AddOutage { hotel, room, nights, reason, expect } = request;
     let mut room = find(turn, hotel, room, scope::DESK_WRITE)?;
     require_version(room.version, expect)?;
@@ -79,7 +79,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
 ///
 /// Guests who are in the room or were promised it have to be told, so staff moves them first. In a full room type
 /// there is nowhere to move them, and they wait for a room like any overbooked stay.
-fn displaced_stays(turn: &Turn<'_, Reservations>, room: &Room, nights: Nights) -> Result<Vec<Row>, Refusal> {
+fn displaced_stays(turn: &Turn<'_>, room: &Room, nights: Nights) -> Result<Vec<Row>, Refusal> {
     let physical = Inventory { overbooking_max: 0, ..room_nights::inventory(turn, room.room_type) };
     let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
     let is_full = |night: Date| nights.contains(night) && calendar.free(night, physical) == 0;
@@ -95,7 +95,8 @@ fn displaced_stays(turn: &Turn<'_, Reservations>, room: &Room, nights: Nights) -
     Ok(stays)
 }
 
-pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Result<Room, Refusal> {
+#[group::handler]
+fn end(turn: &mut Turn<'_>, request: &EndOutage) -> Result<Room, Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::DESK_WRITE)?;
     require_version(room.version, request.expect)?;
     let today = signature(turn, room.hotel)?.date;
@@ -130,7 +131,7 @@ pub(crate) fn taken_by(room: &Room, nights: Nights) -> RoomNights {
 }
 
 /// Returns these nights of a room to the inventory.
-pub(super) fn release(turn: &mut Turn<'_, Reservations>, room: &Room, nights: Nights) {
+pub(super) fn release(turn: &mut Turn<'_>, room: &Room, nights: Nights) {
     let now = clock::now(turn, room.hotel);
     room_nights::replace(turn, room.hotel, &taken_by(room, nights), &RoomNights::new(), now);
 }

@@ -20,20 +20,14 @@ use crate::{access, clock, room_state, zone};
 /// condition, so it needs no search.
 pub(crate) const PAST_DAYS: i32 = 14;
 
-pub(crate) fn list_rooms(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListRooms,
-) -> Result<Vec<RoomStatus>, Refusal> {
+#[group::handler]
+fn list_rooms(view: &View<'_>, caller: &Principal, request: &ListRooms) -> Result<Vec<RoomStatus>, Refusal> {
     access::require_staff(caller, request.hotel)?;
     Ok(statuses(view, &hotel(view, request.hotel)?.hotel))
 }
 
-pub(crate) fn get_rooms(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetRooms,
-) -> Result<RoomSelection, Refusal> {
+#[group::handler]
+fn get_rooms(view: &View<'_>, caller: &Principal, request: &GetRooms) -> Result<RoomSelection, Refusal> {
     access::require_staff(caller, request.hotel)?;
     let hotel = hotel(view, request.hotel)?.hotel;
     let today = business_date(view, &hotel);

@@ -2,9 +2,9 @@
 
 use contracts::reservations::{Night, Nights, Reservation, Room, State};
 use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
-use group::{Turn, View};
+use group::View;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::SEGMENTS;
 use crate::room_state::{ROOM_SEGMENTS, RoomSegmentKey};
 use crate::state::{Segment, SegmentKey};
@@ -59,12 +59,7 @@ pub(super) fn set_room(
 }
 
 /// The rows of a room type that have a night from `from` to before `until`, in a turn.
-pub(crate) fn in_turn(
-    turn: &Turn<'_, Reservations>,
-    room_type: RoomTypeId,
-    from: Date,
-    until: Date,
-) -> Vec<Row> {
+pub(crate) fn in_turn(turn: &Turn<'_>, room_type: RoomTypeId, from: Date, until: Date) -> Vec<Row> {
     let mut rows = Vec::new();
     let mut after = before_first(room_type, from);
     loop {
@@ -95,7 +90,7 @@ pub(super) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: D
 /// so the scan ends with the first that ends later. Of the stays in [`NO_ROOM`](crate::room_state::NO_ROOM), it
 /// therefore finds for certain only those that end by `until`.
 pub(super) fn in_room(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     (room_type, room): (RoomTypeId, RoomId),
     from: Date,
     until: Date,

@@ -11,11 +11,11 @@
 
 use contracts::reservations::{NightSet, Nights, Room};
 use domain::{Date, HotelId, RoomId};
-use group::{Turn, View};
+use group::View;
 
 use super::closures;
 use super::segments::{self, Row};
-use crate::Reservations;
+use crate::Turn;
 use crate::room_state::{TAKEN_NIGHTS, TakenNights, VACANCIES, VacancyKey};
 use crate::state::ROOMS;
 
@@ -25,7 +25,7 @@ const DAY_SECS: i64 = 86_400;
 const END: Date = Date(i32::MAX);
 
 /// The best room that is free on all nights of a row.
-pub(super) fn best_room(turn: &Turn<'_, Reservations>, hotel: HotelId, row: &Row) -> Option<RoomId> {
+pub(super) fn best_room(turn: &Turn<'_>, hotel: HotelId, row: &Row) -> Option<RoomId> {
     let ((room_type, until, ..), segment) = *row;
     let mut start = rank(segment.from);
     let room = loop {
@@ -44,7 +44,7 @@ pub(super) fn best_room(turn: &Turn<'_, Reservations>, hotel: HotelId, row: &Row
 }
 
 /// Follows a change of these nights of a room or, with `None`, any change of the room.
-pub(super) fn update(turn: &mut Turn<'_, Reservations>, room: &Room, changed: Option<Nights>) {
+pub(super) fn update(turn: &mut Turn<'_>, room: &Room, changed: Option<Nights>) {
     let key = (room.hotel, room.id);
     // The server's date, because a test clock can go back.
     let since = Date((turn.now().seconds() / DAY_SECS) as i32).plus_days(-KEPT_DAYS);

@@ -3,7 +3,6 @@
 
 use contracts::reservations::{Deadline, Status};
 use domain::{Date, HotelId, ReservationId};
-use group::Turn;
 
 use crate::booking::dues::collect;
 use crate::booking::lists::booking_index::BY_CHECK_IN;
@@ -13,7 +12,7 @@ use crate::booking::{find, register};
 use crate::clock::HotelClock;
 use crate::indexes::{BOOKING_LIST, DEADLINES};
 use crate::state::{Adoption, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, Timer};
-use crate::{Reservations, books, zone};
+use crate::{Turn, books, zone};
 
 /// The most rows that one turn reads from each list.
 const ROWS_MAX: usize = 500;
@@ -23,14 +22,14 @@ const ROWS_MAX: usize = 500;
 const NO_SHOW_DAYS: i32 = 31;
 
 /// The position before the oldest reservation that can still be a hold.
-pub(super) fn start(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Adoption {
+pub(super) fn start(turn: &Turn<'_>, hotel: HotelId) -> Adoption {
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     // An id begins with the slot and the time of its creation.
     let oldest = turn.now().plus_secs(-hold_secs_max(&settings)).millis().unsigned_abs();
     Adoption::Holds(ReservationId(u128::from(hotel.slot().number()) << 112 | u128::from(oldest) << 64))
 }
 
-pub(super) fn books_and_blocks(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(super) fn books_and_blocks(turn: &mut Turn<'_>, hotel: HotelId) {
     // Days closed under a test clock are test data too.
     let mut books = books::Books::current(turn, hotel);
     books.has_tests = true;
@@ -41,7 +40,7 @@ pub(super) fn books_and_blocks(turn: &mut Turn<'_, Reservations>, hotel: HotelId
 }
 
 /// Returns whether the clock has all timers now. If not, the next batch follows by itself.
-pub(super) fn next_batch(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(super) fn next_batch(turn: &mut Turn<'_>, hotel: HotelId) -> bool {
     let Some(mut row) = turn.get(&TEST_CLOCKS, &hotel) else { return true };
     let Some(after) = row.adoption else { return true };
     row.adoption = match after {
@@ -56,7 +55,7 @@ pub(super) fn next_batch(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> b
     row.adoption.is_none()
 }
 
-fn holds(turn: &mut Turn<'_, Reservations>, hotel: HotelId, after: ReservationId) -> Option<Adoption> {
+fn holds(turn: &mut Turn<'_>, hotel: HotelId, after: ReservationId) -> Option<Adoption> {
     let clock = HotelClock::of(turn, hotel);
     let rows = turn.scan_after(&RESERVATIONS, &hotel.slot().number(), &after, ROWS_MAX);
     let next = rows.get(ROWS_MAX - 1).map(|(id, _)| Adoption::Holds(*id));
@@ -69,12 +68,7 @@ fn holds(turn: &mut Turn<'_, Reservations>, hotel: HotelId, after: ReservationId
 }
 
 /// This replaces the timer that [`holds`] has given to a recent option.
-fn options(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    date: Date,
-    after: ReservationId,
-) -> Option<Adoption> {
+fn options(turn: &mut Turn<'_>, hotel: HotelId, date: Date, after: ReservationId) -> Option<Adoption> {
     let clock = HotelClock::of(turn, hotel);
     let kind = Deadline::OfOption as u8;
     let rows = turn.scan_after(&DEADLINES, &(hotel, kind), &(hotel, kind, date, after), ROWS_MAX);
@@ -90,12 +84,7 @@ fn options(
     })
 }
 
-fn bookings(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    day: i64,
-    after: ReservationId,
-) -> Option<Adoption> {
+fn bookings(turn: &mut Turn<'_>, hotel: HotelId, day: i64, after: ReservationId) -> Option<Adoption> {
     let clock = HotelClock::of(turn, hotel);
     let today = today(turn, hotel);
     let rows =
@@ -120,7 +109,7 @@ fn bookings(
     next
 }
 
-fn today(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Date {
+fn today(turn: &Turn<'_>, hotel: HotelId) -> Date {
     let time_zone = turn.get(&HOTELS, &hotel).map(|row| row.hotel.time_zone).unwrap_or_default();
     zone::today(&zone::in_turn(turn, &time_zone), turn.now())
 }

@@ -8,7 +8,6 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::HotelId;
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::booking::dues::collect;
@@ -19,19 +18,16 @@ use crate::booking::stay::invite_to_review;
 use crate::clock::plus_millis;
 use crate::inventory::ari_watch;
 use crate::state::{HOTEL_TIMERS, HOTELS, TEST_CLOCKS, TestClockRow, Timer};
-use crate::{Reservations, access, books, clock};
+use crate::{Turn, access, books, clock};
 
 /// The most timers that one turn fires.
 const FIRED_MAX: usize = 256;
 /// This many rows of the books count as one timer towards [`FIRED_MAX`].
 const ROWS_OF_TIMER: usize = 20;
 
-pub(crate) fn create(
-    turn: &mut Turn<'_, Reservations>,
-    request: CreateTestClock,
-) -> Result<TestClock, Refusal> {
+#[group::handler]
+fn create(turn: &mut Turn<'_>, request: CreateTestClock) -> Result<TestClock, Refusal> {
     let CreateTestClock { hotel, to } = request;
-    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     if !turn.has(&HOTELS, &hotel) {
         return Err(Refusal::NoSuchHotel);
     }
@@ -49,10 +45,8 @@ pub(crate) fn create(
     Ok(read(turn, hotel))
 }
 
-pub(crate) fn advance(
-    turn: &mut Turn<'_, Reservations>,
-    request: AdvanceTestClock,
-) -> Result<TestClock, Refusal> {
+#[group::handler]
+fn advance(turn: &mut Turn<'_>, request: AdvanceTestClock) -> Result<TestClock, Refusal> {
     let AdvanceTestClock { hotel, to } = request;
     check_exists(turn, hotel)?;
     check_time(turn, hotel, to)?;
@@ -63,7 +57,8 @@ pub(crate) fn advance(
 }
 
 /// Deletes a test clock, and returns whether it is gone. If not, more timers must fire first.
-pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestClock) -> Result<bool, Refusal> {
+#[group::handler]
+fn delete(turn: &mut Turn<'_>, request: &DeleteTestClock) -> Result<bool, Refusal> {
     let hotel = request.hotel;
     check_exists(turn, hotel)?;
     // No writes above this line, no refusals below it.
@@ -86,7 +81,7 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
 }
 
 /// Ends all test clocks when the bank mode changes, so that the new books do not begin in the future.
-pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
+pub(crate) fn end_all(turn: &mut Turn<'_>) {
     for (hotel, _) in turn.scan(&TEST_CLOCKS, &(), usize::MAX) {
         turn.remove(&TEST_CLOCKS, &hotel);
         ari_watch::time_changed(turn, hotel);
@@ -95,7 +90,7 @@ pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
 }
 
 /// Hands the next batch of an [ended](end_all) clock's timers to the kernel.
-fn hand_over(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+fn hand_over(turn: &mut Turn<'_>, hotel: HotelId) {
     let timers = turn.scan(&HOTEL_TIMERS, &(hotel,), FIRED_MAX);
     if timers.len() == FIRED_MAX {
         turn.schedule(turn.now(), Timer::TestClock(hotel));
@@ -107,7 +102,7 @@ fn hand_over(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 /// Fires a hotel's timers that have fallen due as real time passed.
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) {
     if !turn.has(&TEST_CLOCKS, &hotel) {
         return hand_over(turn, hotel);
     }
@@ -118,12 +113,12 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     }
 }
 
-fn check_exists(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+fn check_exists(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
     access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     if turn.has(&TEST_CLOCKS, &hotel) { Ok(()) } else { Err(Refusal::NoSuchTestClock) }
 }
 
-fn check_time(turn: &Turn<'_, Reservations>, hotel: HotelId, to: Timestamp) -> Result<(), Refusal> {
+fn check_time(turn: &Turn<'_>, hotel: HotelId, to: Timestamp) -> Result<(), Refusal> {
     let now = clock::now(turn, hotel);
     if to < now {
         return Err(Refusal::TestClockIsLater { now });
@@ -135,7 +130,7 @@ fn check_time(turn: &Turn<'_, Reservations>, hotel: HotelId, to: Timestamp) -> R
     Ok(())
 }
 
-fn read(turn: &Turn<'_, Reservations>, hotel: HotelId) -> TestClock {
+fn read(turn: &Turn<'_>, hotel: HotelId) -> TestClock {
     let created_at = turn.get(&TEST_CLOCKS, &hotel).map_or(turn.now(), |row| row.created_at);
     TestClock { hotel, now: clock::now(turn, hotel), created_at }
 }
@@ -143,7 +138,7 @@ fn read(turn: &Turn<'_, Reservations>, hotel: HotelId) -> TestClock {
 /// Fires the hotel's timers that are due by `to`, or all of them, each at its own time, and then sets the
 /// clock to `to`. Returns how many fired. If that reaches [`FIRED_MAX`], more may be due, and the clock stays
 /// at the time of the last one.
-fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>) -> usize {
+fn run(turn: &mut Turn<'_>, hotel: HotelId, to: Option<Timestamp>) -> usize {
     // Timers fire in order, so the clock waits until it has all of them.
     if to.is_some() && !adopt::next_batch(turn, hotel) {
         return 0;
@@ -212,7 +207,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
 }
 
 /// Sets the clock to `to`, unless it is later already.
-fn set_forward(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Timestamp) {
+fn set_forward(turn: &mut Turn<'_>, hotel: HotelId, to: Timestamp) {
     let Some(row) = turn.get(&TEST_CLOCKS, &hotel) else { return };
     let ahead_millis = to.millis() - turn.now().millis();
     if ahead_millis > row.ahead_millis {
@@ -221,7 +216,7 @@ fn set_forward(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Timestamp)
 }
 
 /// Schedules a kernel timer for when the hotel's next timer is due.
-fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+fn arm(turn: &mut Turn<'_>, hotel: HotelId) {
     let ahead_millis = turn.get(&TEST_CLOCKS, &hotel).map_or(0, |row| row.ahead_millis);
     if let Some(((_, at, _), _)) = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).pop() {
         turn.schedule(plus_millis(at, -ahead_millis), Timer::TestClock(hotel));

@@ -6,24 +6,17 @@ use domain::HotelId;
 use group::View;
 use protocol::Principal;
 
+use crate::clock;
 use crate::state::{TEST_CLOCKS, TestClockRow};
-use crate::{access, clock};
 
-pub(crate) fn get_test_clock(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetTestClock,
-) -> Result<TestClock, Refusal> {
-    access::require(caller, request.hotel, scope::HOTEL_READ)?;
+#[group::handler]
+fn get_test_clock(view: &View<'_>, request: &GetTestClock) -> Result<TestClock, Refusal> {
     let row = view.get(&TEST_CLOCKS, &request.hotel).ok_or(Refusal::NoSuchTestClock)?;
     Ok(test_clock(view, request.hotel, row))
 }
 
-pub(crate) fn list_test_clocks(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListTestClocks,
-) -> Vec<TestClock> {
+#[group::handler]
+fn list_test_clocks(view: &View<'_>, caller: &Principal, request: &ListTestClocks) -> Vec<TestClock> {
     // The empty tuple is a prefix of every key.
     let after = request.after.unwrap_or(HotelId(0));
     let rows = view.scan_after(&TEST_CLOCKS, &(), &after, false);

@@ -8,21 +8,19 @@ use contracts::reservations::{
     AccountEntry, Deadline, ExportRecords, MOVED_RECORDS_MAX, RecordPage, RecordPosition, Refusal,
     Reservation, RoomNights, Stay, TransferredEntry, TransferredRecord, TransferredReservation,
 };
-use contracts::scope;
 use domain::{BlockId, CompanyId, Date, GuestId, HotelId, ReservationId};
 use group::View;
-use protocol::Principal;
 
 use super::journal;
 use super::names::Names;
 use crate::booking::lists::booking_index::BY_CHECK_IN;
 use crate::books::{cash_book, sales};
+use crate::companies;
 use crate::indexes::{BOOKING_LIST, DEADLINES, PAID_TOO_LATE};
 use crate::state::{
     ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, COMPANIES, COMPANY_PAYMENTS, GUESTS, HOTELS, INVOICES,
     REGISTER, RESERVATIONS, ROOMS,
 };
-use crate::{access, companies};
 
 /// The lists that follow the books, in the order of an export.
 const OF_COMPANIES: u8 = 0;
@@ -38,12 +36,8 @@ const OF_CASH: u8 = 8;
 /// A page ends once its records have this many folio lines.
 const PAGE_LINES: usize = 10_000;
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ExportRecords,
-) -> Result<RecordPage, Refusal> {
-    access::require(caller, request.hotel, scope::EXPORTS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ExportRecords) -> Result<RecordPage, Refusal> {
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let limit = (request.limit as usize).clamp(1, MOVED_RECORDS_MAX);
     let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();

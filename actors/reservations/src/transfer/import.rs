@@ -8,7 +8,6 @@ use contracts::reservations::{
 };
 use contracts::{scope, staff_may};
 use domain::{CompanyId, Date, Hotel, HotelId, InvoiceId, RoomTypeId};
-use group::Turn;
 use protocol::Slot;
 
 use super::names::Names;
@@ -17,16 +16,13 @@ use crate::booking::external;
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::invoices::import_entry;
 use crate::state::{ACCOUNT_ENTRIES, BLOCKS, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
-use crate::{Reservations, access, blocks, companies, guests, zone};
+use crate::{Turn, blocks, companies, guests, zone};
 
 /// A record can refer to an earlier one in the same request, so each is written before the next is checked. A
 /// refusal discards all writes.
-pub(crate) fn import_records(
-    turn: &mut Turn<'_, Reservations>,
-    request: ImportRecords,
-) -> Result<Imported, Refusal> {
+#[group::handler]
+fn import_records(turn: &mut Turn<'_>, request: ImportRecords) -> Result<Imported, Refusal> {
     let ImportRecords { hotel, originals } = request;
-    access::require(turn.caller(), hotel, scope::IMPORTS_WRITE)?;
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     if originals.len() > MOVED_RECORDS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: MOVED_RECORDS_MAX as u32 }));
@@ -62,7 +58,7 @@ pub(crate) fn import_records(
 
 /// The other hotels in the same slot. Company accounts and guests' reservations are keyed by id alone, so a
 /// hotel that imported the id of a neighbour's record could read them.
-fn neighbours(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Vec<HotelId> {
+fn neighbours(turn: &Turn<'_>, hotel: HotelId) -> Vec<HotelId> {
     let mut found = Vec::new();
     let mut after = HotelId(hotel.slot().prefix(0));
     while let Some((next, _)) = turn.scan_after(&HOTELS, &(), &after, 1).pop()
@@ -83,7 +79,7 @@ struct Importer {
 }
 
 impl Importer {
-    fn company(&self, turn: &mut Turn<'_, Reservations>, company: Company) -> Result<bool, InvalidField> {
+    fn company(&self, turn: &mut Turn<'_>, company: Company) -> Result<bool, InvalidField> {
         self.require_own(company.hotel, company.id.slot())?;
         if turn.has(&COMPANIES, &(company.hotel, company.id)) {
             return Ok(false);
@@ -96,7 +92,7 @@ impl Importer {
         companies::edit::import(turn, company).map(|()| true).map_err(|_| RecordConflict)
     }
 
-    fn guest(&self, turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<bool, InvalidField> {
+    fn guest(&self, turn: &mut Turn<'_>, record: GuestRecord) -> Result<bool, InvalidField> {
         self.require_own(record.hotel, record.id.slot())?;
         if guests::find(turn, record.hotel, record.id).is_some() {
             return Ok(false);
@@ -109,7 +105,7 @@ impl Importer {
         guests::import::insert(turn, record).map(|()| true)
     }
 
-    fn block(&self, turn: &mut Turn<'_, Reservations>, block: Block) -> Result<bool, InvalidField> {
+    fn block(&self, turn: &mut Turn<'_>, block: Block) -> Result<bool, InvalidField> {
         self.require_own(block.hotel, block.id.slot())?;
         if let Some(known) = turn.get(&BLOCKS, &block.id) {
             return require(known.hotel == block.hotel, RecordConflict).map(|()| false);
@@ -126,7 +122,7 @@ impl Importer {
 
     fn reservation(
         &self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         mut moved: TransferredReservation,
     ) -> Result<bool, InvalidField> {
         let new = &mut moved.reservation;
@@ -169,7 +165,7 @@ impl Importer {
         external::transferred::insert(turn, moved, self.server_date).map(|()| true)
     }
 
-    fn check_references(&self, turn: &Turn<'_, Reservations>, new: &Reservation) -> Result<(), InvalidField> {
+    fn check_references(&self, turn: &Turn<'_>, new: &Reservation) -> Result<(), InvalidField> {
         let has_types =
             |night: &Night| self.has_room_type(night.room_type) && self.has_room_type(night.occupied_type());
         let mut nights = new.all_stays().flat_map(|(stay, _)| &stay.nights);
@@ -185,11 +181,7 @@ impl Importer {
         require(has_all, RecordOutOfOrder)
     }
 
-    fn entry(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        moved: TransferredEntry,
-    ) -> Result<bool, InvalidField> {
+    fn entry(&self, turn: &mut Turn<'_>, moved: TransferredEntry) -> Result<bool, InvalidField> {
         let entry = &moved.entry;
         require(self.has_company(turn, entry.company), RecordOutOfOrder)?;
         if let Some(known) = turn.get(&ACCOUNT_ENTRIES, &(entry.company, entry.number)) {
@@ -202,18 +194,14 @@ impl Importer {
         import_entry::insert(turn, &self.hotel, moved).map(|()| true)
     }
 
-    fn cash_entry(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        moved: TransferredCashEntry,
-    ) -> Result<bool, InvalidField> {
+    fn cash_entry(&self, turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result<bool, InvalidField> {
         require(moved.entry.hotel == self.hotel.id, RecordConflict)?;
         require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
         require(check::is_cash_entry(&moved.entry), RecordChanged)?;
         crate::books::cash_book::transferred::insert(turn, moved)
     }
 
-    fn sale(&self, turn: &mut Turn<'_, Reservations>, sale: &Sale) -> Result<bool, InvalidField> {
+    fn sale(&self, turn: &mut Turn<'_>, sale: &Sale) -> Result<bool, InvalidField> {
         require(sale.hotel == self.hotel.id, RecordConflict)?;
         require(!journal::import::is_incomplete(turn, self.hotel.id), RecordOutOfOrder)?;
         require(check::is_sale(sale), RecordChanged)?;
@@ -224,7 +212,7 @@ impl Importer {
         require(hotel == self.hotel.id && slot == hotel.slot(), RecordConflict)
     }
 
-    fn has_company(&self, turn: &Turn<'_, Reservations>, id: CompanyId) -> bool {
+    fn has_company(&self, turn: &Turn<'_>, id: CompanyId) -> bool {
         turn.has(&COMPANIES, &(self.hotel.id, id))
     }
 

@@ -11,7 +11,7 @@ mod names;
 mod payments;
 
 use contracts::reservations::{
-    Changes, Collection, EmailCheck, InvoicedBy, LostChange, Owner, Reservation, State,
+    Changes, Collection, EmailCheck, InvoicedBy, KeepReply, LostChange, Owner, Reservation, State,
 };
 
 /// Removes the data that belongs to the server rather than the hotel: user accounts, saved cards and
@@ -58,4 +58,10 @@ fn detach(reservation: &mut Reservation) {
         reservation.booker.return_url,
         reservation.correspondence.link_sent_at,
     ) = (None, None, None);
+}
+
+/// The kernel stores the reply under the request's idempotency key.
+#[group::handler]
+fn keep_reply(_: &mut crate::Turn<'_>, request: KeepReply) -> String {
+    request.json
 }

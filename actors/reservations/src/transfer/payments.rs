@@ -4,9 +4,8 @@
 use contracts::payments::{ImportPayment, PaidOut, RefundReason, RefundSums};
 use contracts::reservations::{FolioItem, Payer, PaymentOutcome, ReceivedPayment, Reservation};
 use domain::Hotel;
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::folio::receipt;
 
 /// A payment as exported. A refund in progress counts as completed. One that has failed or was only ordered is credit again, which
@@ -45,7 +44,7 @@ pub(super) fn is_valid(payment: &ReceivedPayment, paid_out: &[PaidOut]) -> bool 
 
 /// Sends an imported reservation's payments to `payments`. Its folio lines still have the other server's
 /// timestamps.
-pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, hotel: &Hotel) {
+pub(super) fn send(turn: &mut Turn<'_>, reservation: &Reservation, hotel: &Hotel) {
     let times = |item: FolioItem| {
         reservation.folio.lines.iter().filter(move |line| line.item == item).map(|line| line.posted_at)
     };

@@ -9,14 +9,13 @@ use contracts::search::{
     Command, Refusal, ReplaceNights, Reply, TakenRooms, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::ReviewId;
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::state::{AS_OF, replaces};
-use crate::{Note, Search};
+use crate::{Note, Turn};
 
 /// Applies a command. Values that `reservations` sends and that are older than the stored ones are ignored.
-pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Reply, Refusal> {
+pub(crate) fn apply(turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
     let at = match command {
         Command::UpdateHotel(UpdateHotel { hotel, at }) => {
             update_hotel::update_hotel(turn, hotel, at);
@@ -58,7 +57,7 @@ pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Rep
     Ok(Reply::Done(()))
 }
 
-fn update_as_of(turn: &mut Turn<'_, Search>, at: Timestamp) {
+fn update_as_of(turn: &mut Turn<'_>, at: Timestamp) {
     if turn.get(&AS_OF, &0).is_none_or(|known| known != at && replaces(at, known, turn.now())) {
         turn.put(&AS_OF, &0, &at);
         turn.note(Note::AsOf(at));

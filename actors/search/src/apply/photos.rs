@@ -6,13 +6,12 @@ use contracts::search::{
 };
 use contracts::{scope, staff_may};
 use domain::{Hotel, HotelId};
-use group::Turn;
 
 use super::update_hotel;
-use crate::Search;
+use crate::Turn;
 use crate::state::{HOTELS, PHOTO_FILES, PHOTOS};
 
-pub(super) fn add_photo(turn: &mut Turn<'_, Search>, request: AddPhoto) -> Result<Vec<Photo>, Refusal> {
+pub(super) fn add_photo(turn: &mut Turn<'_>, request: AddPhoto) -> Result<Vec<Photo>, Refusal> {
     let AddPhoto { hotel, photo, files } = request;
     let (profile, mut photos) = open(turn, hotel)?;
     if photos.iter().any(|known| known.id == photo.id) {
@@ -41,7 +40,7 @@ pub(super) fn add_photo(turn: &mut Turn<'_, Search>, request: AddPhoto) -> Resul
     Ok(photos)
 }
 
-pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) -> Result<Vec<Photo>, Refusal> {
+pub(super) fn update_photo(turn: &mut Turn<'_>, request: UpdatePhoto) -> Result<Vec<Photo>, Refusal> {
     let UpdatePhoto { hotel, photo, alt_text, position, expect, subject } = request;
     let (profile, mut photos) = open(turn, hotel)?;
     let at = photos.iter().position(|known| known.id == photo).ok_or(Refusal::NoSuchPhoto)?;
@@ -65,7 +64,7 @@ pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) ->
     Ok(photos)
 }
 
-pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
+pub(super) fn remove_photo(turn: &mut Turn<'_>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
     let (profile, mut photos) = open(turn, request.hotel)?;
     if let Some(at) = photos.iter().position(|known| known.id == request.photo) {
         if request.expect.is_some_and(|version| version != photos[at].version) {
@@ -78,7 +77,7 @@ pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) ->
 }
 
 /// The hotel and its photos, if the caller manages it.
-fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), Refusal> {
+fn open(turn: &Turn<'_>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), Refusal> {
     if !staff_may(turn.caller(), hotel, scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
     }
@@ -86,7 +85,7 @@ fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), 
     Ok((profile, turn.get(&PHOTOS, &hotel).unwrap_or_default()))
 }
 
-fn remove_files(turn: &mut Turn<'_, Search>, photo: Photo) {
+fn remove_files(turn: &mut Turn<'_>, photo: Photo) {
     for width in photo.widths {
         turn.remove(&PHOTO_FILES, &(photo.id, width));
     }
@@ -105,7 +104,7 @@ fn check_text(text: &str) -> Result<(), Refusal> {
     if text.chars().count() > PHOTO_TEXT_CHARS_MAX { Err(Refusal::PhotoTooLarge) } else { Ok(()) }
 }
 
-fn save(turn: &mut Turn<'_, Search>, profile: Hotel, photos: &Vec<Photo>) {
+fn save(turn: &mut Turn<'_>, profile: Hotel, photos: &Vec<Photo>) {
     turn.put(&PHOTOS, &profile.id, photos);
     update_hotel::note_hotel(turn, profile);
 }

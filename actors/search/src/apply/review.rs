@@ -7,15 +7,14 @@ use contracts::search::{
 use contracts::{may_at_all_hotels, scope, staff_may};
 use domain::text::is_blank;
 use domain::{HotelId, ReviewId};
-use group::Turn;
 use protocol::Urgency;
 
 use super::update_hotel::note_hotel;
-use crate::Search;
+use crate::Turn;
 use crate::reviews::{RATING_CHANGES, REVIEWS, StoredReview};
 use crate::state::HOTELS;
 
-pub(super) fn add_review(turn: &mut Turn<'_, Search>, request: AddReview) {
+pub(super) fn add_review(turn: &mut Turn<'_>, request: AddReview) {
     let AddReview { reservation, hotel, stayed_until, content, at } = request;
     let id = ReviewId::of_stay(reservation);
     if turn.has(&REVIEWS, &id) {
@@ -33,7 +32,7 @@ pub(super) fn add_review(turn: &mut Turn<'_, Search>, request: AddReview) {
     turn.put(&REVIEWS, &id, &review.into());
 }
 
-pub(super) fn erase_review(turn: &mut Turn<'_, Search>, id: ReviewId, urgency: Urgency) {
+pub(super) fn erase_review(turn: &mut Turn<'_>, id: ReviewId, urgency: Urgency) {
     let Ok(review) = find(turn, id) else { return };
     turn.remove(&REVIEWS, &id);
     if review.status == ReviewStatus::Published {
@@ -42,10 +41,7 @@ pub(super) fn erase_review(turn: &mut Turn<'_, Search>, id: ReviewId, urgency: U
     turn.request_vacuum(urgency);
 }
 
-pub(super) fn moderate_review(
-    turn: &mut Turn<'_, Search>,
-    request: ModerateReview,
-) -> Result<Review, Refusal> {
+pub(super) fn moderate_review(turn: &mut Turn<'_>, request: ModerateReview) -> Result<Review, Refusal> {
     let ModerateReview { review: id, rejected_because } = request;
     if !may_at_all_hotels(turn.caller(), scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
@@ -71,7 +67,7 @@ pub(super) fn moderate_review(
 }
 
 /// Call this after writing a review that was published or taken back.
-fn record_rating_change(turn: &mut Turn<'_, Search>, hotel: HotelId) {
+fn record_rating_change(turn: &mut Turn<'_>, hotel: HotelId) {
     let now = turn.now();
     turn.put(&RATING_CHANGES, &hotel, &now);
     if let Some(stored) = turn.get(&HOTELS, &hotel) {
@@ -79,7 +75,7 @@ fn record_rating_change(turn: &mut Turn<'_, Search>, hotel: HotelId) {
     }
 }
 
-pub(super) fn answer_review(turn: &mut Turn<'_, Search>, request: AnswerReview) -> Result<Review, Refusal> {
+pub(super) fn answer_review(turn: &mut Turn<'_>, request: AnswerReview) -> Result<Review, Refusal> {
     let AnswerReview { review: id, text } = request;
     let mut review = find(turn, id)?;
     if !staff_may(turn.caller(), review.hotel, scope::HOTEL_WRITE) {
@@ -101,11 +97,11 @@ pub(super) fn answer_review(turn: &mut Turn<'_, Search>, request: AnswerReview) 
     Ok(shown(turn, id, review))
 }
 
-fn find(turn: &Turn<'_, Search>, id: ReviewId) -> Result<StoredReview, Refusal> {
+fn find(turn: &Turn<'_>, id: ReviewId) -> Result<StoredReview, Refusal> {
     turn.get(&REVIEWS, &id).map(StoredReview::from).ok_or(Refusal::NoSuchReview)
 }
 
-fn shown(turn: &Turn<'_, Search>, id: ReviewId, review: StoredReview) -> Review {
+fn shown(turn: &Turn<'_>, id: ReviewId, review: StoredReview) -> Review {
     let name = turn.get(&HOTELS, &review.hotel).map(|stored| stored.profile.name);
     review.shown(id, name.unwrap_or_default())
 }

@@ -1,17 +1,16 @@
 //! Stores a hotel that is new or has changed.
 
 use domain::Hotel;
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::reviews::rated;
 use crate::state::{HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, replaces, with_photos};
-use crate::{Note, Search};
+use crate::{Note, Turn};
 
 /// The maximum number of rows of nights of a hotel, far beyond the needs of its room types and the booking horizon.
 const ROWS_MAX: usize = 20_000;
 
-pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: Hotel, at: Timestamp) {
+pub(super) fn update_hotel(turn: &mut Turn<'_>, profile: Hotel, at: Timestamp) {
     let id = profile.id;
     if turn.get(&HOTELS, &id).is_some_and(|known| !replaces(at, known.at, turn.now())) {
         return;
@@ -22,7 +21,7 @@ pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: Hotel, at: Time
 }
 
 /// Updates the index after a change of the hotel, its photos or its rating.
-pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: Hotel) {
+pub(super) fn note_hotel(turn: &mut Turn<'_>, profile: Hotel) {
     let id = profile.id;
     let profile = rated(profile, |counter| turn.get(counter, &id));
     let profile = with_photos(profile, &turn.get(&PHOTOS, &id).unwrap_or_default());

@@ -5,15 +5,14 @@ use std::collections::BTreeMap;
 
 use contracts::search::Night;
 use domain::{Date, HotelId, RoomTypeId};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::state::{NIGHTS, PAST_DAYS_KEPT, StoredNight, date_of, replaces, row_of};
-use crate::{Note, Search};
+use crate::{Note, Turn};
 
 type Of = (HotelId, RoomTypeId);
 
-pub(super) fn update_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
+pub(super) fn update_nights(turn: &mut Turn<'_>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
     let mut rows = Rows::new(of);
     for (date, night) in nights {
         let stored = rows.night(turn, date);
@@ -30,7 +29,7 @@ pub(super) fn update_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(Da
     rows.write(turn);
 }
 
-pub(super) fn replace_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
+pub(super) fn replace_nights(turn: &mut Turn<'_>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
     let stored = turn.scan(&NIGHTS, &of, usize::MAX).into_iter().flat_map(|((_, _, row), nights)| {
         nights.into_iter().map(move |stored| (date_of(row, stored.day), Night::default()))
     });
@@ -38,13 +37,7 @@ pub(super) fn replace_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(D
     update_nights(turn, of, all.into_iter().collect(), at);
 }
 
-pub(super) fn update_taken_rooms(
-    turn: &mut Turn<'_, Search>,
-    of: Of,
-    from: Date,
-    taken: &[u32],
-    at: Timestamp,
-) {
+pub(super) fn update_taken_rooms(turn: &mut Turn<'_>, of: Of, from: Date, taken: &[u32], at: Timestamp) {
     let mut rows = Rows::new(of);
     for (taken, day) in taken.iter().zip(0..) {
         let date = from.plus_days(day);
@@ -75,7 +68,7 @@ impl Rows {
         Self { of, rows: BTreeMap::new(), changed: Vec::new() }
     }
 
-    fn night(&mut self, turn: &Turn<'_, Search>, date: Date) -> &mut StoredNight {
+    fn night(&mut self, turn: &Turn<'_>, date: Date) -> &mut StoredNight {
         let (number, day) = row_of(date);
         let row = self.rows.entry(number).or_insert_with(|| {
             let stored = turn.get(&NIGHTS, &(self.of.0, self.of.1, number));
@@ -94,7 +87,7 @@ impl Rows {
         self.changed.push(date);
     }
 
-    fn write(mut self, turn: &mut Turn<'_, Search>) {
+    fn write(mut self, turn: &mut Turn<'_>) {
         let (hotel, room_type) = self.of;
         if self.changed.is_empty() {
             return;
@@ -121,7 +114,7 @@ impl Rows {
 }
 
 /// Removes past nights whenever a row is added, so that calendars do not grow without bound.
-fn remove_past(turn: &mut Turn<'_, Search>, (hotel, room_type): Of) {
+fn remove_past(turn: &mut Turn<'_>, (hotel, room_type): Of) {
     const ROWS_AT_ONCE: usize = 4;
     let today = turn.now().seconds().div_euclid(86_400) as i32;
     let before = row_of(Date(today - PAST_DAYS_KEPT)).0;

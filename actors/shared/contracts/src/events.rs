@@ -84,8 +84,7 @@ impl Publish {
     reply = EventList,
     route = Route::SINGLE,
     access = READERS,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+    consistency = ReadConsistency::BoundedStaleness, heavy)]
 pub struct ListEvents {
     /// Only events after this one; `None`: from the oldest.
     pub after: Option<EventId>,

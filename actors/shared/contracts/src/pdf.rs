@@ -224,7 +224,7 @@ pub struct GetTemplate {
 
 /// Checks whether a template can be used, before it is stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::TEMPLATES_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::TEMPLATES_MANAGE]), heavy)]
 pub struct CheckTemplate {
     pub name: String,
     /// As in [`PutTemplate`].
@@ -240,8 +240,7 @@ pub struct CheckTemplate {
     // The bytes of the PDF file.
     reply = Vec<u8>,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::DOCUMENTS]).or_services(&["reservations", "payments", "ui"]),
-)]
+    access = Access::scopes(&[scope::DOCUMENTS]).or_services(&["reservations", "payments", "ui"]), heavy)]
 pub struct RenderDocument {
     /// The template's name.
     pub template: String,

@@ -144,7 +144,7 @@ pub use cash_book::{
 };
 pub use change::{
     AddStays, AgreedPrice, AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay,
-    ChangedReservation, Changes, PendingChange, PreviewChange, PreviewPrice, StayChange, WithdrawChange,
+    ChangedReservation, Changes, PendingChange, PreviewPrice, StayChange, WithdrawChange,
 };
 pub use channel_values::cleaned_requests;
 pub use collection::{
@@ -169,7 +169,7 @@ pub use day::{
     ListPaymentRequests, ListStays, ListedStay, Occupant, TASKS_LISTED_MAX,
 };
 pub use deposit::{BankAccount, Deposit, TransferTerms};
-pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, PreviewCheckOut, Undo};
+pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, Undo};
 pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
@@ -204,8 +204,8 @@ pub use guest_record::{
 };
 pub use head_count::{HeadCount, ListHeadCounts};
 pub use hold::{
-    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, PreviewCancelRoom,
-    UpdateReservation, VisitorAddress, is_visitor,
+    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, UpdateReservation,
+    VisitorAddress, is_visitor,
 };
 pub use hotel::{
     AddRoomType, DeskHotel, FeaturesInUse, GetDeskHotel, GetHotel, GetManagedHotel, HotelSummary, IMPORT_MAX,
@@ -547,17 +547,17 @@ protocol::contract! {
         GetTestClock,
         ListTestClocks,
         GetHotelTime,
-        PreviewChange,
+        PreviewChange(protocol::Removed),
         FindBooking,
         ListHotelReservations,
         ListNotes,
         ListCalendarChanges,
         GetCalendarVersion,
-        PreviewCheckOut,
+        PreviewCheckOut(protocol::Removed),
         AwaitPaymentApplied,
         FindGuestReservations,
         ListPastRetention,
-        PreviewCancelRoom,
+        PreviewCancelRoom(protocol::Removed),
         ListRooms,
         GetTapeChart,
         GetChartChanges,

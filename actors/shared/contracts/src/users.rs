@@ -249,7 +249,7 @@ pub struct ListAdministrators;
 /// Verifies a password. The reply is `None` if the account does not exist or the password is wrong. Queries are not
 /// stored, and `Debug` does not show the password.
 #[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Option<Grants>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]))]
+#[request(reply = Option<Grants>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]), heavy)]
 pub struct VerifyPassword {
     pub email: String,
     pub password: String,
@@ -301,7 +301,7 @@ pub struct UserInfo {
 
 /// Hashes a new password, for callers that cannot hash it themselves. `Debug` does not show the password.
 #[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = String, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
+#[request(reply = String, route = Route::SINGLE, access = Access::services(&["ui", "users"]), heavy)]
 pub struct HashPassword {
     /// [`PASSWORD_CHARS_MIN`] to [`PASSWORD_CHARS_MAX`] characters.
     pub password: String,

@@ -1,6 +1,6 @@
 //! Changes the stay of a booking.
 
-use contracts::reservations::{ChangeStay, ChangedReservation, PreviewChange, Refusal};
+use contracts::reservations::{ChangeStay, ChangedReservation, Refusal};
 use edge::ClientAddress;
 use group::{Call, Client, Failure};
 use visitor::limits::VisitorLimits;
@@ -13,12 +13,9 @@ pub async fn change_stay(
     client: &Client,
     call: &Call,
     (limits, from): (&VisitorLimits, ClientAddress),
-    change: PreviewChange,
-    expect: Option<u32>,
+    change: ChangeStay,
 ) -> Result<ChangedReservation, Failure<Refusal>> {
-    let PreviewChange { reservation, quote, penalty, keep_price } = change;
-    let rooms = (quote.hotel, quote.rooms);
-    let address = Some(limits.hashed(from));
-    let command = ChangeStay { reservation, expect, quote, penalty, address, keep_price };
+    let rooms = (change.quote.hotel, change.quote.rooms);
+    let command = ChangeStay { address: Some(limits.hashed(from)), ..change };
     limits.hold_rooms(call, from, rooms, client.call(call, command)).await
 }

@@ -1,12 +1,12 @@
 //! Removes all opened bookings of a guest session.
 
 use contracts::ui::{ForgetBookings, Refusal};
-use group::Turn;
 
-use crate::service::Ui;
+use crate::Turn;
 use crate::state::{OPENED, OPENED_MAX, is_guest};
 
-pub(crate) fn forget(turn: &mut Turn<'_, Ui>, request: &ForgetBookings) -> Result<(), Refusal> {
+#[group::handler]
+fn forget(turn: &mut Turn<'_>, request: &ForgetBookings) -> Result<(), Refusal> {
     let guest = &request.guest;
     if !is_guest(guest) {
         return Err(Refusal::NoGuest);

@@ -2,6 +2,3 @@
 
 mod forget;
 mod remember;
-
-pub(crate) use forget::forget;
-pub(crate) use remember::remember;

@@ -1,12 +1,13 @@
 //! Records that a guest session has opened a booking with its secret link.
 
 use contracts::ui::{Refusal, RememberBooking};
-use group::Turn;
 
-use crate::service::{ForgetBooking, Ui};
+use crate::Turn;
+use crate::service::ForgetBooking;
 use crate::state::{OPENED, OPENED_MAX, Opened, REMEMBERED_SECS, is_guest};
 
-pub(crate) fn remember(turn: &mut Turn<'_, Ui>, request: RememberBooking) -> Result<(), Refusal> {
+#[group::handler]
+fn remember(turn: &mut Turn<'_>, request: RememberBooking) -> Result<(), Refusal> {
     let RememberBooking { guest, link } = request;
     let reservation = link.reservation;
     if !is_guest(&guest) {

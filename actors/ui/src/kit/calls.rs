@@ -17,6 +17,15 @@ impl PageContext {
         or_refusal(self.client().call(call, request).await)
     }
 
+    /// The reply or the refusal that a command would have.
+    pub async fn preview<M: Variant>(
+        &self,
+        call: &Call,
+        command: M,
+    ) -> Result<Result<M::Reply, Refusal<M::Contract>>, PageError> {
+        or_refusal(self.client().preview(call, command).await.map(|preview| preview.reply))
+    }
+
     /// The reply. After a refusal, there is no such page.
     pub async fn find<M: Variant>(&self, call: &Call, request: M) -> Result<M::Reply, PageError> {
         self.attempt(call, request).await?.map_err(|_| PageError::NotFound)

@@ -1,6 +1,6 @@
 //! Cancelling one of several rooms. The fee, and the refund or the amount that is left to pay, are shown first.
 
-use contracts::reservations::{CancelRoom, PreviewCancelRoom, Refusal, Status};
+use contracts::reservations::{CancelRoom, Refusal, Status};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -46,8 +46,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         penalty: None,
         refunds_at_day_end: false,
     };
-    let change = match context.attempt(&opened.call, PreviewCancelRoom { cancel: request(None) }).await? {
-        Ok(change) => change,
+    let change = match context.preview(&opened.call, request(None)).await? {
+        Ok(cancelled) => cancelled.change,
         Err(refusal) => return Ok(back(&mut context, &opened, room, &refusal)),
     };
     let expected =

@@ -3,8 +3,8 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    CHANGE_OFFER_CHARS_MAX, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation, Status,
-    Stay, StayChange, TimelineEvent, WithdrawChange,
+    CHANGE_OFFER_CHARS_MAX, ChangeStatus, ChangeStay, GetOffers, Quote, Refusal, Reservation, Status, Stay,
+    StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::StayDates;
 use group::Failure;
@@ -248,9 +248,9 @@ async fn change(
     let Some((offer, difference)) = offer.filter(|(offer, _)| offer.change_of == reservation) else {
         return Ok(failed(context, address, "change-price-expired", "change-price-expired-text"));
     };
-    let mut request = PreviewChange { reservation, quote: offer.new_stay, penalty: None, keep_price: false };
-    let changed = match context.client().call(&opened.call, request.clone()).await {
-        Ok(preview) if preview.difference() != difference => {
+    let mut request = ChangeStay::new(reservation, offer.new_stay);
+    let changed = match context.client().preview(&opened.call, request.clone()).await {
+        Ok(preview) if preview.reply.change.difference() != difference => {
             return Ok(failed(
                 context,
                 address,
@@ -262,7 +262,7 @@ async fn change(
             request.keep_price = choice.keep_price;
             let call = opened.call.with_key("ui change", &sealed, &choice.once);
             let visitor = (&dependencies.visitor_limits, context.address);
-            changes::change_stay(context.client(), &call, visitor, request, None).await
+            changes::change_stay(context.client(), &call, visitor, request).await
         }
         Err(failure) => Err(failure),
     };

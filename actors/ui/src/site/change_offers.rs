@@ -1,6 +1,6 @@
 //! The offers on the page that changes a booking.
 
-use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Status};
+use contracts::reservations::{ChangeOffer, ChangeStay, ChangedReservation, Quote, Refusal, Status};
 use serde::Serialize;
 
 use super::lookup::{OpenedBooking, Visitor};
@@ -38,15 +38,14 @@ pub(super) async fn view(
     hotel: &HotelView,
     quote: Quote,
 ) -> Result<Result<OfferCard, Refusal>, PageError> {
-    let preview =
-        PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
+    let command = ChangeStay::new(reservation.id, quote.clone());
     let locale = context.locale;
     let now = context.hotel_now;
     let mut agreed = quote.clone();
     let mut payments = Vec::new();
     let price = |amount| format::amount(locale, amount, quote.currency);
-    let (note, expected) = match context.attempt(call, preview).await? {
-        Ok(change) => {
+    let (note, expected) = match context.preview(call, command).await? {
+        Ok(ChangedReservation { change, .. }) => {
             let difference = change.difference();
             let schedule = match reservation.status() {
                 Status::Held => Schedule::of_offer(&change.quote),

@@ -6,7 +6,6 @@ use contracts::users::{
     Account, ChangePassword, CloseAccount, InvalidField, Refusal, Roles, SetRoles, UpdateProfile, check_name,
 };
 use domain::UserId;
-use group::Turn;
 use protocol::Urgency;
 
 use super::erase::remember;
@@ -16,13 +15,15 @@ use super::{
     check_hash, check_language, check_version, notify, open_account, own_account, passkey, publish,
     revoke_sessions, save,
 };
-use crate::service::{Notice, Users};
+use crate::Turn;
+use crate::service::Notice;
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, address_key};
 
 /// Hotels of one staff member.
 const HOTELS_MAX: usize = 200;
 
-pub(crate) fn update_profile(turn: &mut Turn<'_, Users>, request: UpdateProfile) -> Result<Account, Refusal> {
+#[group::handler]
+fn update_profile(turn: &mut Turn<'_>, request: UpdateProfile) -> Result<Account, Refusal> {
     let (user, mut account) = own_account(turn)?;
     check_version(&account, request.expected_version)?;
     request.name.as_deref().map_or(Ok(()), check_name).map_err(Refusal::Invalid)?;
@@ -41,10 +42,8 @@ pub(crate) fn update_profile(turn: &mut Turn<'_, Users>, request: UpdateProfile)
     Ok(account.account(user))
 }
 
-pub(crate) fn change_password(
-    turn: &mut Turn<'_, Users>,
-    request: ChangePassword,
-) -> Result<Account, Refusal> {
+#[group::handler]
+fn change_password(turn: &mut Turn<'_>, request: ChangePassword) -> Result<Account, Refusal> {
     let ChangePassword { user, password_hash } = request;
     check_hash(&password_hash)?;
     let mut account = open_account(turn, user)?;
@@ -59,7 +58,8 @@ pub(crate) fn change_password(
 }
 
 /// Removes all personal data from the account and releases its address.
-pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Result<(), Refusal> {
+#[group::handler]
+fn close(turn: &mut Turn<'_>, request: &CloseAccount) -> Result<(), Refusal> {
     let user = request.user;
     let account = open_account(turn, user)?;
     check_version(&account, request.expected_version)?;
@@ -72,7 +72,7 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
 }
 
 /// Closes an account without a mail. The caller requests the vacuum, with [`remember`].
-pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: AccountRecord) {
+pub(super) fn empty(turn: &mut Turn<'_>, user: UserId, mut account: AccountRecord) {
     passkey::remove_all(turn, user);
     withdraw_invitations(turn, &user.to_string(), |_| false);
     account.email.clear();
@@ -91,7 +91,7 @@ pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: Accou
 }
 
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.
-pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, log: Log, request: SetRoles) -> Result<Account, Refusal> {
+pub(crate) fn set_roles(turn: &mut Turn<'_>, log: Log, request: SetRoles) -> Result<Account, Refusal> {
     let SetRoles { email, mut roles, kept_hotels, expect } = request;
     let user = turn.get(&ADDRESSES, &address_key(&email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
@@ -115,7 +115,7 @@ pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, log: Log, request: SetRoles)
 }
 
 /// Saves an account with new roles, signs the user out, and notifies them.
-pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, log: Log, user: UserId, account: &mut AccountRecord) {
+pub(super) fn roles_changed(turn: &mut Turn<'_>, log: Log, user: UserId, account: &mut AccountRecord) {
     let before = turn.get(&ACCOUNTS, &user).map(|stored| stored.roles).unwrap_or_default();
     record_roles(turn, log, user, &before, &account.roles);
     account.next_version(turn.now());
@@ -149,4 +149,9 @@ pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, log: Log, user: UserId, 
     let hotels = u16::try_from(hotels.len()).unwrap_or(u16::MAX);
     let notice = Notice::RolesChanged { administrator: *administrator, hotels, all_hotels: *all_hotels };
     notify(turn, user, &account.email, notice);
+}
+
+#[group::handler]
+fn set_roles_as_operator(turn: &mut Turn<'_>, request: SetRoles) -> Result<Account, Refusal> {
+    set_roles(turn, super::security_log::audit, request)
 }

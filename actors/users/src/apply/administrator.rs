@@ -3,18 +3,18 @@
 use contracts::events::EventType;
 use contracts::users::{Account, CreateAdministrator, Refusal, Roles, check_email, check_name};
 use domain::UserId;
-use group::Turn;
 use protocol::Slot;
 
 use super::register::new_account;
 use super::security_log::{emit, record_roles};
 use super::{check_hash, publish, save};
-use crate::service::Users;
+use crate::Turn;
 use crate::state::{ADDRESSES, HAD_ADMINISTRATOR, address_key};
 
 /// Without effect if there has been one, or the address has an account.
-pub(crate) fn create_administrator(
-    turn: &mut Turn<'_, Users>,
+#[group::handler]
+fn create_administrator(
+    turn: &mut Turn<'_>,
     request: CreateAdministrator,
 ) -> Result<Option<Account>, Refusal> {
     let CreateAdministrator { email, name, password_hash } = request;

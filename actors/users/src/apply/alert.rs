@@ -3,16 +3,17 @@
 use contracts::HotelRole;
 use contracts::users::NotifyManagers;
 use domain::UserId;
-use group::Turn;
 
 use super::{notify, open_account};
-use crate::service::{Effect, Notice, Users};
+use crate::Turn;
+use crate::service::{Effect, Notice};
 use crate::state::{AccountRecord, EVERY_HOTEL, NAMES_BY_HOTEL, STAFF, address_key};
 
 /// The most accounts that are read for one alert.
 const ACCOUNTS_MAX: usize = 1_000;
 
-pub(crate) fn notify_managers(turn: &mut Turn<'_, Users>, request: NotifyManagers) {
+#[group::handler]
+fn notify_managers(turn: &mut Turn<'_>, request: NotifyManagers) {
     let NotifyManagers { hotel, alert, email, language } = request;
     let account =
         |user: UserId| -> Option<(UserId, AccountRecord)> { Some((user, open_account(turn, user).ok()?)) };

@@ -4,18 +4,19 @@
 use contracts::events::{EventType, SecurityKind};
 use contracts::users::{Account, ChangeEmail, InvalidField, Refusal, check_email};
 use domain::UserId;
-use group::Turn;
 
 use super::register::mail_already_registered;
 use super::{
     VERIFICATION_SECS, check_version, notify, open_account, publish, record_own, revoke_sessions, save,
 };
-use crate::service::{Effect, Notice, Users};
+use crate::Turn;
+use crate::service::{Effect, Notice};
 use crate::state::{ADDRESSES, AccountRecord, MailKind, address_key};
 
 /// Mails a link to the new address and a notice to the current one. If the new address has an account, its owner is notified
 /// instead; the reply is the same.
-pub(crate) fn change_email(turn: &mut Turn<'_, Users>, request: ChangeEmail) -> Result<Account, Refusal> {
+#[group::handler]
+fn change_email(turn: &mut Turn<'_>, request: ChangeEmail) -> Result<Account, Refusal> {
     let ChangeEmail { user, email, expected_version } = request;
     let mut account = open_account(turn, user)?;
     check_version(&account, expected_version)?;
@@ -43,7 +44,7 @@ pub(crate) fn change_email(turn: &mut Turn<'_, Users>, request: ChangeEmail) -> 
 
 /// Replaces the address. All sessions end, because links to set a new password in the old mailbox must become invalid.
 pub(super) fn replace(
-    turn: &mut Turn<'_, Users>,
+    turn: &mut Turn<'_>,
     user: UserId,
     mut account: AccountRecord,
     new: String,

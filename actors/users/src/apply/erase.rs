@@ -8,18 +8,18 @@ use contracts::reservations::RequestVacuum;
 use contracts::users::{ApplyRetention, Erase, Erasure, RecordExport, Refusal};
 use contracts::{scope, staff_may};
 use domain::{HotelId, ReservationId, UserId};
-use group::Turn;
 use protocol::{Slot, Urgency};
 
 use super::account::empty;
 use super::{VERIFICATION_SECS, open_account, publish, save};
-use crate::service::Users;
+use crate::Turn;
 use crate::state::{ERASURES, INVITATIONS, MailKind, PENDING_ADDRESSES};
 
 /// The most expired requests for a new address that one turn removes.
 const EXPIRED_MAX: usize = 1000;
 
-pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) {
+#[group::handler]
+fn record_export(turn: &mut Turn<'_>, request: &RecordExport) {
     let entry = RecordSecurityEntry::new(SecurityKind::PersonalDataExported, turn.caller(), turn.now());
     let is_staff = |hotel: HotelId| staff_may(turn.caller(), hotel, scope::EXPORTS_READ);
     let hotels = request.hotels.iter().copied().filter(|(hotel, _)| is_staff(*hotel)).collect();
@@ -29,7 +29,7 @@ pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) 
 /// Writes the entry once for each hotel, so that its managers see it, or else once without a hotel. A reservation tells
 /// them whose data it was: the log may have no name.
 fn audit_at(
-    turn: &mut Turn<'_, Users>,
+    turn: &mut Turn<'_>,
     entry: RecordSecurityEntry,
     hotels: BTreeMap<HotelId, Option<ReservationId>>,
 ) {
@@ -41,7 +41,8 @@ fn audit_at(
     }
 }
 
-pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Refusal> {
+#[group::handler]
+fn erase(turn: &mut Turn<'_>, request: Erase) -> Result<(), Refusal> {
     let Erase {
         address,
         account,
@@ -120,7 +121,8 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
     Ok(())
 }
 
-pub(crate) fn apply_retention(turn: &mut Turn<'_, Users>, request: &ApplyRetention) {
+#[group::handler]
+fn apply_retention(turn: &mut Turn<'_>, request: &ApplyRetention) {
     let now = turn.now();
     let mut closed = Vec::new();
     for &user in &request.accounts {
@@ -159,7 +161,7 @@ pub(crate) fn apply_retention(turn: &mut Turn<'_, Users>, request: &ApplyRetenti
 }
 
 /// Withdraws an account's request for a new address.
-fn remove_pending_address(turn: &mut Turn<'_, Users>, user: UserId) {
+fn remove_pending_address(turn: &mut Turn<'_>, user: UserId) {
     let Ok(mut account) = open_account(turn, user) else { return };
     account.pending_email = None;
     account.next_version(turn.now());
@@ -170,7 +172,7 @@ fn remove_pending_address(turn: &mut Turn<'_, Users>, user: UserId) {
 
 /// Records an erasure, by which each node deletes its mail files, and requests the vacuum.
 pub(super) fn remember(
-    turn: &mut Turn<'_, Users>,
+    turn: &mut Turn<'_>,
     address: Option<AddressHash>,
     objects: Vec<String>,
     urgency: Urgency,

@@ -3,17 +3,17 @@
 use contracts::events::{EventType, LoggedRole, RecordSecurityEntry, SecurityKind};
 use contracts::users::{Account, JoinStaff, NewColleague, Refusal, Roles, SetRoles, check_name};
 use domain::UserId;
-use group::Turn;
 use protocol::Slot;
 
 use super::register::new_account;
 use super::security_log::{emit, record_role};
 use super::{check_hash, check_language, publish, revoke_sessions, save, set_roles};
-use crate::service::Users;
+use crate::Turn;
 use crate::staff::linked;
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, INVITATIONS, address_key};
 
-pub(crate) fn join(turn: &mut Turn<'_, Users>, request: JoinStaff) -> Result<Account, Refusal> {
+#[group::handler]
+fn join(turn: &mut Turn<'_>, request: JoinStaff) -> Result<Account, Refusal> {
     let invitation = linked(turn.first(&INVITATIONS, usize::MAX), request.link, turn.now())?;
     let key = address_key(&invitation.email);
     let hotel = request.link.hotel;
@@ -47,7 +47,7 @@ pub(crate) fn join(turn: &mut Turn<'_, Users>, request: JoinStaff) -> Result<Acc
 
 /// An unverified account with the address may be a stranger's, so its password, sessions and pending address end.
 fn create(
-    turn: &mut Turn<'_, Users>,
+    turn: &mut Turn<'_>,
     mut account: AccountRecord,
     unverified: Option<(UserId, AccountRecord)>,
 ) -> Account {
@@ -64,7 +64,7 @@ fn create(
 }
 
 /// The caller is `ui`, but the log names the colleague as the actor.
-fn by_colleague(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
+fn by_colleague(turn: &mut Turn<'_>, entry: RecordSecurityEntry) {
     let own = entry.user.map(|user| RecordSecurityEntry::by_user(entry.kind, user, turn.now()));
     let role = entry.role;
     let hotel = entry.hotel;

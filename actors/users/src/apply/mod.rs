@@ -15,15 +15,6 @@ pub(crate) mod staff;
 pub(crate) mod staff_names;
 mod verify;
 
-pub(crate) use account::{change_password, close, set_roles, update_profile};
-pub(crate) use administrator::create_administrator;
-pub(crate) use alert::notify_managers;
-pub(crate) use email::change_email;
-pub(crate) use join::join;
-pub(crate) use register::register;
-pub(crate) use reset::{request_reset, reset_password};
-pub(crate) use verify::{resend_verification, verify_email};
-
 use security_log::{record, record_own};
 
 use contracts::auth::{UserChanged, user_key};
@@ -31,9 +22,10 @@ use contracts::events::{Change, EventObject, EventType, Publish};
 use contracts::users::{InvalidField, Refusal};
 use domain::UserId;
 use domain::text::is_language_tag;
-use group::Turn;
 
-use crate::service::{Effect, Notice, Users};
+use self::account::set_roles;
+use crate::Turn;
+use crate::service::{Effect, Notice};
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, HAD_ADMINISTRATOR, address_key, user_of};
 
 /// Lifetime of a verification link, in seconds.
@@ -42,12 +34,12 @@ const VERIFICATION_SECS: i64 = 48 * 3600;
 const RESET_SECS: i64 = 3600;
 
 /// The account of the user who calls, or on whose behalf a service calls.
-fn own_account(turn: &Turn<'_, Users>) -> Result<(UserId, AccountRecord), Refusal> {
+fn own_account(turn: &Turn<'_>) -> Result<(UserId, AccountRecord), Refusal> {
     let user = user_of(turn.caller())?;
     open_account(turn, user).map(|account| (user, account))
 }
 
-fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
+fn save(turn: &mut Turn<'_>, user: UserId, account: &AccountRecord) {
     if account.roles.administrator {
         turn.put(&HAD_ADMINISTRATOR, &0, &());
     }
@@ -56,19 +48,19 @@ fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
 }
 
 /// Ends all sessions of an account: increments its epoch and notifies `auth`.
-fn revoke_sessions(turn: &mut Turn<'_, Users>, user: UserId, account: &mut AccountRecord) {
+fn revoke_sessions(turn: &mut Turn<'_>, user: UserId, account: &mut AccountRecord) {
     account.epoch += 1;
     turn.emit(user_key(user), UserChanged { user, epoch: account.epoch });
 }
 
 /// Reports a change of an account to the feed of events, which only its owner sees.
-fn publish(turn: &mut Turn<'_, Users>, user: UserId, kind: EventType) {
+fn publish(turn: &mut Turn<'_>, user: UserId, kind: EventType) {
     let changes = vec![Change { kind, object: EventObject::User(user) }];
     turn.emit(user.0, Publish { changes, at: turn.now(), is_test: false });
 }
 
 /// Notifies the owner of an account by mail.
-fn notify(turn: &mut Turn<'_, Users>, user: UserId, email: &str, notice: Notice) {
+fn notify(turn: &mut Turn<'_>, user: UserId, email: &str, notice: Notice) {
     // An invitation is for an address, which may have an account.
     let by_address = || turn.get(&ACCOUNTS, &turn.get(&ADDRESSES, &address_key(email))?);
     let language = turn.get(&ACCOUNTS, &user).or_else(by_address).map(|account| account.language);
@@ -85,13 +77,13 @@ fn notify(turn: &mut Turn<'_, Users>, user: UserId, email: &str, notice: Notice)
     );
 }
 
-fn open_account(turn: &Turn<'_, Users>, user: UserId) -> Result<AccountRecord, Refusal> {
+fn open_account(turn: &Turn<'_>, user: UserId) -> Result<AccountRecord, Refusal> {
     turn.get(&ACCOUNTS, &user).filter(|account| !account.closed).ok_or(Refusal::NoSuchUser)
 }
 
 /// An account that may get a second factor. Before verification it may be a stranger's, whose factor would outlast the password reset
 /// of the address's owner.
-fn verified_account(turn: &Turn<'_, Users>, user: UserId) -> Result<AccountRecord, Refusal> {
+fn verified_account(turn: &Turn<'_>, user: UserId) -> Result<AccountRecord, Refusal> {
     Some(open_account(turn, user)?).filter(|account| account.verified).ok_or(Refusal::Unverified)
 }
 

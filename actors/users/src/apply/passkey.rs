@@ -5,11 +5,11 @@ use contracts::users::{
     AddPasskey, InvalidField, NewPasskey, PASSKEYS_MAX, Passkey, Refusal, RemovePasskey, UsePasskey,
 };
 use domain::UserId;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{notify, open_account, record_own, revoke_sessions, save, verified_account};
-use crate::service::{Notice, Users};
+use crate::Turn;
+use crate::service::Notice;
 use crate::state::{PASSKEYS, PasskeyRecord, USER_PASSKEYS, passkey_key};
 
 /// The longest id of a passkey (Web Authentication §4), public key and name, in bytes.
@@ -17,7 +17,8 @@ const CREDENTIAL_BYTES_MAX: usize = 1023;
 const KEY_BYTES_MAX: usize = 2048;
 const NAME_BYTES_MAX: usize = 200;
 
-pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(), Refusal> {
+#[group::handler]
+fn add(turn: &mut Turn<'_>, request: AddPasskey) -> Result<(), Refusal> {
     let AddPasskey { user, passkey } = request;
     let mut account = verified_account(turn, user)?;
     let NewPasskey { credential, key, name, .. } = &passkey;
@@ -37,7 +38,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(),
     Ok(())
 }
 
-pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemovePasskey) -> Result<(), Refusal> {
+#[group::handler]
+fn remove(turn: &mut Turn<'_>, request: &RemovePasskey) -> Result<(), Refusal> {
     let user = request.user;
     let id = passkey_key(&request.credential);
     let account = open_account(turn, user)?;
@@ -49,7 +51,8 @@ pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemovePasskey) -> Res
     Ok(())
 }
 
-pub(crate) fn use_passkey(turn: &mut Turn<'_, Users>, request: &UsePasskey) -> Result<(), Refusal> {
+#[group::handler]
+fn use_passkey(turn: &mut Turn<'_>, request: &UsePasskey) -> Result<(), Refusal> {
     let id = passkey_key(&request.credential);
     let mut record = turn.get(&PASSKEYS, &id).ok_or(Refusal::WrongCode)?;
     if request.challenged_at <= record.challenged_at {
@@ -62,7 +65,7 @@ pub(crate) fn use_passkey(turn: &mut Turn<'_, Users>, request: &UsePasskey) -> R
 }
 
 /// Removes all passkeys of an account, and returns whether it had any.
-pub(super) fn remove_all(turn: &mut Turn<'_, Users>, user: UserId) -> bool {
+pub(super) fn remove_all(turn: &mut Turn<'_>, user: UserId) -> bool {
     let found = turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX);
     for ((_, id), ()) in &found {
         turn.remove(&PASSKEYS, id);

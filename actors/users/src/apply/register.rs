@@ -3,15 +3,16 @@
 use contracts::events::EventType;
 use contracts::users::{Refusal, Register, Roles, check_email, check_name};
 use domain::UserId;
-use group::Turn;
 use protocol::{Slot, Timestamp};
 
 use super::{VERIFICATION_SECS, check_hash, check_language, publish, save};
-use crate::service::{Effect, Users};
+use crate::Turn;
+use crate::service::Effect;
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, MailKind, MailRequests, address_key};
 
 /// Creates an account. If the address has one, its owner is notified by email; the reply is the same.
-pub(crate) fn register(turn: &mut Turn<'_, Users>, request: Register) -> Result<(), Refusal> {
+#[group::handler]
+fn register(turn: &mut Turn<'_>, request: Register) -> Result<(), Refusal> {
     let Register { email, name, password_hash, language } = request;
     check_email(&email).map_err(Refusal::Invalid)?;
     check_name(&name).map_err(Refusal::Invalid)?;
@@ -34,7 +35,7 @@ pub(crate) fn register(turn: &mut Turn<'_, Users>, request: Register) -> Result<
 }
 
 /// Notifies the owner of an account that somebody has tried to register its address.
-pub(super) fn mail_already_registered(turn: &mut Turn<'_, Users>, user: UserId) {
+pub(super) fn mail_already_registered(turn: &mut Turn<'_>, user: UserId) {
     let Some(mut account) = turn.get(&ACCOUNTS, &user) else { return };
     // A limit of its own: the page promises a mail, also right after the first registration.
     if account.request_mail(MailKind::AlreadyRegistered, turn.now()).is_err() {

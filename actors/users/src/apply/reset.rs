@@ -2,19 +2,16 @@
 
 use contracts::events::SecurityKind;
 use contracts::users::{Account, MailLink, Refusal, RequestPasswordReset, ResetPassword, Roles};
-use group::Turn;
-use token::MacKey;
 
 use super::{RESET_SECS, check_hash, notify, open_account, passkey, record_own, revoke_sessions, save};
+use crate::Turn;
 use crate::links::{reset_parts, tag};
-use crate::service::{Effect, Notice, Users};
+use crate::service::{Effect, Notice};
 use crate::state::{ADDRESSES, MailKind, USER_PASSKEYS, address_key};
 
 /// Sends a link if the account exists and no mail was sent recently. The reply does not reveal this.
-pub(crate) fn request_reset(
-    turn: &mut Turn<'_, Users>,
-    request: &RequestPasswordReset,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn request_reset(turn: &mut Turn<'_>, request: &RequestPasswordReset) -> Result<(), Refusal> {
     let Some(user) = turn.get(&ADDRESSES, &address_key(&request.email)) else { return Ok(()) };
     let Ok(mut account) = open_account(turn, user) else { return Ok(()) };
     // No mailbox has such an address (RFC 2606). The link would only reach the readers of the mail folder or of a catch-all relay.
@@ -32,9 +29,10 @@ pub(crate) fn request_reset(
 
 /// Sets a new password. The link works once, because a reset increments the epoch for which the link is valid. The link
 /// also proves that the user can read the mail, so the address becomes verified.
-pub(crate) fn reset_password(
-    turn: &mut Turn<'_, Users>,
-    links: &MacKey,
+#[group::handler]
+fn reset_password(
+    turn: &mut Turn<'_>,
+    crate::Users { links, .. }: &crate::Users,
     request: ResetPassword,
 ) -> Result<Account, Refusal> {
     let ResetPassword { link, password_hash } = request;

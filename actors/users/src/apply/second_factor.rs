@@ -5,16 +5,17 @@ use contracts::users::{
     DisableSecondFactor, EnableSecondFactor, InvalidField, RECOVERY_CODES, Refusal, ResetSecondFactor,
     SecondFactorProof, UseSecondFactor,
 };
-use group::Turn;
 
 use super::{notify, open_account, passkey, record, record_own, revoke_sessions, save, verified_account};
-use crate::service::{Notice, Users};
+use crate::Turn;
+use crate::service::Notice;
 use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
 
 /// The longest encrypted secret and the longest tag of a recovery code, in bytes.
 const BYTES_MAX: usize = 512;
 
-pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) -> Result<(), Refusal> {
+#[group::handler]
+fn enable(turn: &mut Turn<'_>, request: EnableSecondFactor) -> Result<(), Refusal> {
     let EnableSecondFactor { user, secret, step, recovery } = request;
     let mut account = verified_account(turn, user)?;
     if account.second_factor.is_some() {
@@ -34,7 +35,8 @@ pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) ->
 }
 
 /// Without effect if it is off.
-pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor) -> Result<(), Refusal> {
+#[group::handler]
+fn disable(turn: &mut Turn<'_>, request: &DisableSecondFactor) -> Result<(), Refusal> {
     let user = request.user;
     let mut account = open_account(turn, user)?;
     if account.second_factor.take().is_some() {
@@ -46,7 +48,8 @@ pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor)
 }
 
 /// An operator removes all factors. The device that had one may be in other hands, so all sessions end.
-pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> Result<(), Refusal> {
+#[group::handler]
+fn reset(turn: &mut Turn<'_>, request: &ResetSecondFactor) -> Result<(), Refusal> {
     let user = turn.get(&ADDRESSES, &address_key(&request.email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
     let had_app = account.second_factor.take().is_some();
@@ -65,7 +68,8 @@ pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> 
 }
 
 /// Accepts each code once (RFC 6238 §5.2). Steps only grow, so a code that somebody has watched is useless afterwards.
-pub(crate) fn use_code(turn: &mut Turn<'_, Users>, request: UseSecondFactor) -> Result<(), Refusal> {
+#[group::handler]
+fn use_code(turn: &mut Turn<'_>, request: UseSecondFactor) -> Result<(), Refusal> {
     let UseSecondFactor { user, proof } = request;
     let mut account = open_account(turn, user).map_err(|_| Refusal::WrongCode)?;
     let record = account.second_factor.as_mut().ok_or(Refusal::WrongCode)?;

@@ -3,15 +3,15 @@
 use contracts::events::{LoggedRole, RecordSecurityEntry, SecurityKind};
 use contracts::users::{FailedSignIn, RecordFailedSignIn, Roles};
 use domain::{HotelId, UserId};
-use group::Turn;
 use protocol::Principal;
 
-use crate::service::Users;
+use crate::Turn;
 
 /// How an entry is written: [`audit`] or [`emit`].
-pub(crate) type Log = fn(&mut Turn<'_, Users>, RecordSecurityEntry);
+pub(crate) type Log = fn(&mut Turn<'_>, RecordSecurityEntry);
 
-pub(crate) fn failed_sign_in(turn: &mut Turn<'_, Users>, request: &RecordFailedSignIn) {
+#[group::handler]
+fn failed_sign_in(turn: &mut Turn<'_>, request: &RecordFailedSignIn) {
     let kind = match request.step {
         FailedSignIn::PasswordOrPasskey => SecurityKind::SignInFailed,
         FailedSignIn::Code => SecurityKind::SecondFactorFailed,
@@ -21,18 +21,18 @@ pub(crate) fn failed_sign_in(turn: &mut Turn<'_, Users>, request: &RecordFailedS
 }
 
 /// Records a sensitive action of the caller.
-pub(crate) fn record(turn: &mut Turn<'_, Users>, kind: SecurityKind, user: Option<UserId>) {
+pub(crate) fn record(turn: &mut Turn<'_>, kind: SecurityKind, user: Option<UserId>) {
     audit(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()).about(user));
 }
 
 /// Records an action of a user on their own account.
-pub(super) fn record_own(turn: &mut Turn<'_, Users>, kind: SecurityKind, user: UserId) {
+pub(super) fn record_own(turn: &mut Turn<'_>, kind: SecurityKind, user: UserId) {
     emit(turn, RecordSecurityEntry::by_user(kind, user, turn.now()));
 }
 
 /// Records an action of the caller that concerns a role.
 pub(super) fn record_role(
-    turn: &mut Turn<'_, Users>,
+    turn: &mut Turn<'_>,
     log: Log,
     kind: SecurityKind,
     user: Option<UserId>,
@@ -43,13 +43,7 @@ pub(super) fn record_role(
 }
 
 /// Records each role that an account has lost or gained.
-pub(super) fn record_roles(
-    turn: &mut Turn<'_, Users>,
-    log: Log,
-    user: UserId,
-    before: &Roles,
-    after: &Roles,
-) {
+pub(super) fn record_roles(turn: &mut Turn<'_>, log: Log, user: UserId, before: &Roles, after: &Roles) {
     let before = listed(before);
     let after = listed(after);
     for (kind, these, others) in
@@ -69,11 +63,11 @@ fn listed(roles: &Roles) -> Vec<(LoggedRole, Option<HotelId>)> {
 }
 
 /// For sensitive commands.
-pub(crate) fn audit(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
+pub(crate) fn audit(turn: &mut Turn<'_>, entry: RecordSecurityEntry) {
     turn.audit(entry.key(), entry);
 }
 
 /// For actions that need no recent sign-in.
-pub(super) fn emit(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
+pub(super) fn emit(turn: &mut Turn<'_>, entry: RecordSecurityEntry) {
     turn.emit(entry.key(), entry);
 }

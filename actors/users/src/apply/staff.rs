@@ -6,21 +6,22 @@ use contracts::scope;
 use contracts::staff_may;
 use contracts::users::{
     AcceptInvitations, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff,
-    RevokeInvitation, SetRoles, SetStaffRole, check_email,
+    RevokeInvitation, SetRoles, SetStaffRole, WithdrawInvitations, check_email,
 };
 use domain::{HotelId, UserId};
-use group::Turn;
 
 use super::account::roles_changed;
 use super::security_log::{audit, emit, record_role};
 use super::{check_version, notify, open_account, own_account, set_roles};
-use crate::service::{Notice, Users};
+use crate::Turn;
+use crate::service::Notice;
 use crate::state::{INVITATIONS, address_key, user_of};
 
 /// The shortest time between two mails with an invitation to the same address, in seconds.
 const INVITE_AGAIN_SECS: i64 = 600;
 
-pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Result<(), Refusal> {
+#[group::handler]
+fn invite(turn: &mut Turn<'_>, request: &InviteStaff) -> Result<(), Refusal> {
     let hotel = request.hotel;
     let email = request.email.as_str();
     require_manager(turn, hotel)?;
@@ -58,7 +59,8 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
     Ok(())
 }
 
-pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemoveStaff) -> Result<(), Refusal> {
+#[group::handler]
+fn remove(turn: &mut Turn<'_>, request: &RemoveStaff) -> Result<(), Refusal> {
     let RemoveStaff { hotel, user } = *request;
     require_manager(turn, hotel)?;
     // So that a hotel is not left without staff by mistake.
@@ -73,7 +75,8 @@ pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemoveStaff) -> Resul
 }
 
 /// Gives a member of staff another role.
-pub(crate) fn set_role(turn: &mut Turn<'_, Users>, request: &SetStaffRole) -> Result<(), Refusal> {
+#[group::handler]
+fn set_role(turn: &mut Turn<'_>, request: &SetStaffRole) -> Result<(), Refusal> {
     let SetStaffRole { hotel, user, role } = *request;
     require_manager(turn, hotel)?;
     // So that a hotel keeps a manager.
@@ -89,10 +92,8 @@ pub(crate) fn set_role(turn: &mut Turn<'_, Users>, request: &SetStaffRole) -> Re
     Ok(())
 }
 
-pub(crate) fn revoke_invitation(
-    turn: &mut Turn<'_, Users>,
-    request: &RevokeInvitation,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn revoke_invitation(turn: &mut Turn<'_>, request: &RevokeInvitation) -> Result<(), Refusal> {
     require_manager(turn, request.hotel)?;
     check_email(&request.email).map_err(Refusal::Invalid)?;
     let key = (address_key(&request.email), request.hotel);
@@ -103,11 +104,7 @@ pub(crate) fn revoke_invitation(
 }
 
 /// Removes the invitations by a user or client to the hotels that they no longer manage.
-pub(crate) fn withdraw_invitations(
-    turn: &mut Turn<'_, Users>,
-    inviter: &str,
-    manages: impl Fn(HotelId) -> bool,
-) {
+pub(crate) fn withdraw_invitations(turn: &mut Turn<'_>, inviter: &str, manages: impl Fn(HotelId) -> bool) {
     for (key, invitation) in turn.first(&INVITATIONS, usize::MAX) {
         if invitation.invited_by == inviter && !manages(key.1) {
             revoke(turn, &key, &invitation);
@@ -116,7 +113,8 @@ pub(crate) fn withdraw_invitations(
 }
 
 /// The caller's account gets the roles to which its address was invited. Whoever is staff already keeps the role.
-pub(crate) fn accept(turn: &mut Turn<'_, Users>, request: &AcceptInvitations) -> Result<(), Refusal> {
+#[group::handler]
+fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusal> {
     let (_, account) = own_account(turn)?;
     check_version(&account, request.expect)?;
     if !account.verified {
@@ -140,7 +138,7 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>, request: &AcceptInvitations) ->
     Ok(())
 }
 
-fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invitation) {
+fn revoke(turn: &mut Turn<'_>, key: &(String, HotelId), invitation: &Invitation) {
     turn.remove(&INVITATIONS, key);
     record_role(
         turn,
@@ -151,6 +149,11 @@ fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invi
     );
 }
 
-pub(super) fn require_manager(turn: &Turn<'_, Users>, hotel: HotelId) -> Result<(), Refusal> {
+pub(super) fn require_manager(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
     if staff_may(turn.caller(), hotel, scope::STAFF_WRITE) { Ok(()) } else { Err(Refusal::NotYourHotel) }
+}
+
+#[group::handler]
+fn withdraw_beyond_rights(turn: &mut Turn<'_>, WithdrawInvitations { inviter }: &WithdrawInvitations) {
+    withdraw_invitations(turn, &inviter.subject, |hotel| staff_may(inviter, hotel, scope::STAFF_WRITE));
 }

@@ -10,18 +10,18 @@ use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::privacy::Retention;
 use contracts::users::{KEPT_NAMES_MAX, NAME_CHARS_MAX, Refusal, SetStaffName, check_name};
 use domain::{Date, HotelId, UserId};
-use group::Turn;
 use protocol::Urgency;
 
 use super::security_log::audit;
 use super::staff::require_manager;
-use crate::service::Users;
+use crate::Turn;
 use crate::state::{AccountRecord, EVERY_HOTEL, FORMER_STAFF, NAMES_BY_HOTEL, STAFF_NAMES, StaffName};
 
 /// The most names that one turn removes.
 const EXPIRED_MAX: usize = 1000;
 
-pub(crate) fn set(turn: &mut Turn<'_, Users>, request: SetStaffName) -> Result<(), Refusal> {
+#[group::handler]
+fn set(turn: &mut Turn<'_>, request: SetStaffName) -> Result<(), Refusal> {
     let SetStaffName { hotel, user, name } = request;
     require_manager(turn, hotel)?;
     check_name(&name).map_err(Refusal::Invalid)?;
@@ -39,7 +39,7 @@ pub(crate) fn set(turn: &mut Turn<'_, Users>, request: SetStaffName) -> Result<(
 }
 
 /// Copies the account's name for each new role, and notes the roles that have ended or begun again.
-pub(super) fn follow_roles(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
+pub(super) fn follow_roles(turn: &mut Turn<'_>, user: UserId, account: &AccountRecord) {
     let roles = &account.roles;
     let everywhere = (roles.administrator || roles.all_hotels).then_some(EVERY_HOTEL);
     let mut new: Vec<HotelId> = roles.hotels.keys().copied().chain(everywhere).collect();
@@ -58,7 +58,7 @@ pub(super) fn follow_roles(turn: &mut Turn<'_, Users>, user: UserId, account: &A
 
 /// Adds a number to a name that another author in the hotel has, whatever its ASCII case and spaces. It is not refused, because an import
 /// brings the names of people who have a new account here.
-fn unique(turn: &Turn<'_, Users>, user: UserId, hotel: HotelId, wanted: &str) -> String {
+fn unique(turn: &Turn<'_>, user: UserId, hotel: HotelId, wanted: &str) -> String {
     let rows = if hotel == EVERY_HOTEL {
         turn.first(&NAMES_BY_HOTEL, usize::MAX)
     } else {
@@ -77,7 +77,7 @@ fn unique(turn: &Turn<'_, Users>, user: UserId, hotel: HotelId, wanted: &str) ->
     name
 }
 
-pub(super) fn apply_retention(turn: &mut Turn<'_, Users>, retention: Retention) {
+pub(super) fn apply_retention(turn: &mut Turn<'_>, retention: Retention) {
     for ((left_on, user, hotel), ()) in turn.first(&FORMER_STAFF, EXPIRED_MAX) {
         if retention.invoice_kept_until(left_on).is_some_and(|last| last < today(turn)) {
             turn.remove(&STAFF_NAMES, &(user, hotel));
@@ -86,6 +86,6 @@ pub(super) fn apply_retention(turn: &mut Turn<'_, Users>, retention: Retention) 
     }
 }
 
-fn today(turn: &Turn<'_, Users>) -> Date {
+fn today(turn: &Turn<'_>) -> Date {
     Date(turn.now().seconds().div_euclid(86_400) as i32)
 }

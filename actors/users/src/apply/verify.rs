@@ -1,19 +1,19 @@
 //! Verification of email addresses.
 
 use contracts::events::EventType;
-use contracts::users::{MailLink, Refusal, VerifyEmail};
-use group::Turn;
-use token::MacKey;
+use contracts::users::{MailLink, Refusal, ResendVerification, VerifyEmail};
 
 use super::{VERIFICATION_SECS, email, open_account, own_account, publish, save};
+use crate::Turn;
 use crate::links::{email_change_parts, tag, verification_parts};
-use crate::service::{Effect, Users};
+use crate::service::Effect;
 use crate::state::MailKind;
 
 /// Verifies the address of an account. Repeating it is not an error.
-pub(crate) fn verify_email(
-    turn: &mut Turn<'_, Users>,
-    links: &MacKey,
+#[group::handler]
+fn verify_email(
+    turn: &mut Turn<'_>,
+    crate::Users { links, .. }: &crate::Users,
     request: &VerifyEmail,
 ) -> Result<(), Refusal> {
     let link = &request.link;
@@ -41,7 +41,8 @@ pub(crate) fn verify_email(
 }
 
 /// Sends the verification mail again, unless one was sent recently.
-pub(crate) fn resend_verification(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
+#[group::handler]
+fn resend_verification(turn: &mut Turn<'_>, _: ResendVerification) -> Result<(), Refusal> {
     let (user, mut account) = own_account(turn)?;
     let now = turn.now();
     if account.verified {

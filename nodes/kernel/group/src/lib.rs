@@ -42,8 +42,9 @@ pub mod work;
 pub use catalog::{Catalog, Declaration};
 pub use client::{
     Attempt, Call, Client, Credentials, Delivery, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
-    KeyedRequest, Missing, OpenSpan, Partial, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader,
-    Target, TraceContext, Transport, TransportError, Unavailable, Why, check_access, record_spans, wire,
+    KeyedRequest, Missing, OpenSpan, Partial, Placement, Preview, Replayed, Span, SpanKind, SpanRecorder,
+    StateReader, Target, TraceContext, Transport, TransportError, Unavailable, Why, check_access,
+    record_spans, wire,
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
@@ -51,6 +52,7 @@ pub use index::{Counter, Index};
 pub use keyspace::{FIRST_PREFIX, Key, Keyspace, RowKey, Value};
 pub use migration::{Migration, Replacement};
 pub use ownership::Shard;
+pub use protocol::handler;
 pub use replica::{BarrierStatus, LastCheck, PoisonEntry, RaftRole, Rehearsal, ReplicaStatus, StartMode};
 pub use scan::{Scan, merged};
 pub use service::{

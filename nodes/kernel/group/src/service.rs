@@ -113,8 +113,8 @@ pub trait Service: Send + Sync + Sized + 'static {
     ) -> Result<Answer<Self>, Refusal<Self>>;
 
     /// The cost of answering `query`. It decides which thread runs it.
-    fn cost(_query: &Query<Self>) -> Cost {
-        Cost::Disk
+    fn cost(query: &Query<Self>) -> Cost {
+        if Self::Contract::is_heavy(query) { Cost::Heavy } else { Cost::Disk }
     }
 
     /// Answers a query of [`Cost::Memory`] as [`Service::query`] does. `None` if that would take more than a few milliseconds: the

@@ -6,8 +6,7 @@
 //!
 //! Deliberately absent: sockets, actors, stores, and everything about hotels.
 
-// The derive macro names this crate, also in its own tests.
-#[cfg(test)]
+// The derive macro names this crate.
 extern crate self as protocol;
 
 pub mod clock;
@@ -23,8 +22,10 @@ mod urgency;
 
 pub use personal::{Personal, Walk};
 pub use principal::{Access, Principal, is_actor};
-pub use protocol_derive::{Personal, Request};
-pub use request::{ReplyMessage, Request, RequestMessage, Variant, VariantOf};
+pub use protocol_derive::{Personal, Request, handler};
+pub use request::{
+    FixedAccess, Handle, OnRecord, Removed, ReplyMessage, Request, RequestMessage, Variant, VariantOf,
+};
 pub use slot::{ReadConsistency, Route, SLOTS, Slot};
 pub use time::{LostPeriod, Timestamp};
 pub use urgency::Urgency;
@@ -64,6 +65,26 @@ pub trait Contract: Send + Sync + 'static {
     fn command_access(command: &Self::Command) -> Access;
     /// Who may send a query.
     fn query_access(query: &Self::Query) -> Access;
+    /// See [`Request::resource`].
+    fn command_resource(_command: &Self::Command) -> Option<u128> {
+        None
+    }
+
+    /// See [`Request::resource`].
+    fn query_resource(_query: &Self::Query) -> Option<u128> {
+        None
+    }
+
+    /// See [`Request::HAS_PREVIEW`].
+    fn has_preview(_command: &Self::Command) -> bool {
+        false
+    }
+
+    /// See [`Request::is_heavy`].
+    fn is_heavy(_query: &Self::Query) -> bool {
+        false
+    }
+
     /// Encodes and decodes the messages.
     fn codecs() -> &'static codec::Codecs<Self> {
         &codec::Codecs::NEW

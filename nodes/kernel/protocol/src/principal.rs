@@ -106,6 +106,11 @@ impl Access {
         Self { is_sensitive: true, ..self }
     }
 
+    /// The rule for a command's preview. It has no effect, and so needs no recent sign-in.
+    pub const fn of_preview(self) -> Self {
+        Self { is_sensitive: false, ..self }
+    }
+
     /// Whether `caller` may send the message.
     pub fn allows(&self, caller: &Principal) -> bool {
         self.anyone

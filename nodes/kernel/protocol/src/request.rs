@@ -8,12 +8,20 @@ use crate::{Access, Contract, Message, ReadConsistency, Route};
 
 /// A command or a query of one service.
 ///
-/// Derive it: `#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = STAFF)]`. The key
-/// `consistency` is optional. `public` in place of `access` is a query that anyone may send, and that a nearby replica may answer.
-/// Then append the struct to a list of [`contract!`](crate::contract), and handle it in the service.
+/// Derive it with `#[request(reply = Reservation, route = Route::SINGLE, access = STAFF)]`, append the struct to a list of
+/// [`contract!`](crate::contract), and write its [handler](Handle). The attribute also takes:
+///
+/// - `at = self.hotel` in place of `route`: its [resource](Self::resource), to whose slot it goes;
+/// - `on = self.reservation` in place of `route`: it is [`OnRecord`], and goes to that record's slot;
+/// - `consistency = …`, or `public` in place of `access`: a query that anyone may send, and that a nearby replica may answer;
+/// - [`heavy`](Self::is_heavy) and [`preview`](Self::HAS_PREVIEW).
 pub trait Request: Message {
     /// The service's reply on success.
     type Reply: Send + 'static;
+
+    /// Whether callers may run the command without keeping its result. Never for one that checks a secret: its preview would be a
+    /// guess that nobody counts.
+    const HAS_PREVIEW: bool = false;
 
     /// The shard, or for queries the shards, that it is for.
     fn route(&self) -> Route;
@@ -24,6 +32,52 @@ pub trait Request: Message {
     /// Which replicas may answer. Commands are always executed by the leader.
     fn consistency(&self) -> ReadConsistency {
         ReadConsistency::Leader
+    }
+
+    /// The id of the resource at which the caller needs a scope of the access rule. The service checks that before its dispatch.
+    fn resource(&self) -> Option<u128> {
+        None
+    }
+
+    /// Whether the query reads many rows, or computes for milliseconds.
+    fn is_heavy(&self) -> bool {
+        false
+    }
+}
+
+/// A request whose access rule does not depend on its content.
+pub trait FixedAccess {
+    const ACCESS: Access;
+}
+
+/// A command that changes one record.
+pub trait OnRecord: FixedAccess {
+    /// The id of the record.
+    fn record(&self) -> u128;
+
+    /// The version that the record must have: the field `expect`, if the command has one.
+    fn expected_version(&self) -> Option<u32>;
+}
+
+/// A request that the service `S` handles in the context `C`, with refusals `R`. The attribute `group::handler` implements it.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` has no handler",
+    label = "write a function with `#[group::handler]` for it"
+)]
+pub trait Handle<S, C, R>: Request {
+    /// # Errors
+    /// The refusal.
+    fn handle(self, service: &S, context: C) -> Result<Self::Reply, R>;
+}
+
+/// Keeps the position of a query that no longer exists: `GetOld(Removed)`. It has no value, so a group cannot read that query.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize, crate::Request)]
+#[request(reply = Self, route = Route::SINGLE, access = Access::services(&[]))]
+pub enum Removed {}
+
+impl<S, C, R> Handle<S, C, R> for Removed {
+    fn handle(self, _: &S, _: C) -> Result<Self, R> {
+        match self {}
     }
 }
 
@@ -77,11 +131,11 @@ macro_rules! contract {
         $vis:vis struct $Contract:ident = $service:literal;
         refusal $Refusal:ty;
         $(#[$command_meta:meta])*
-        $command_vis:vis enum $Command:ident { $($(#[$c_meta:meta])* $CommandName:ident),* $(,)? }
+        $command_vis:vis enum $Command:ident { $($CommandName:ident),* $(,)? }
         $(#[$reply_meta:meta])*
         $reply_vis:vis enum $Reply:ident { $($(#[$r_meta:meta])* $ReplyName:ident($ReplyType:ty)),* $(,)? }
         $(#[$query_meta:meta])*
-        $query_vis:vis enum $Query:ident { $($(#[$q_meta:meta])* $QueryName:ident),* $(,)? }
+        $query_vis:vis enum $Query:ident { $($QueryName:ident $(($Removed:ty))?),* $(,)? }
         $(#[$answer_meta:meta])*
         $answer_vis:vis enum $Answer:ident { $($(#[$a_meta:meta])* $AnswerName:ident($AnswerType:ty)),* $(,)? }
     ) => {
@@ -91,7 +145,7 @@ macro_rules! contract {
 
         $(#[$command_meta])*
         #[allow(missing_docs)]
-        $command_vis enum $Command { $($(#[$c_meta])* $CommandName($CommandName)),* }
+        $command_vis enum $Command { $($CommandName($CommandName)),* }
 
         $(#[$reply_meta])*
         #[allow(missing_docs)]
@@ -99,7 +153,7 @@ macro_rules! contract {
 
         $(#[$query_meta])*
         #[allow(missing_docs)]
-        $query_vis enum $Query { $($(#[$q_meta])* $QueryName($QueryName)),* }
+        $query_vis enum $Query { $($QueryName($crate::__content!($QueryName $($Removed)?))),* }
 
         $(#[$answer_meta])*
         #[allow(missing_docs)]
@@ -118,74 +172,107 @@ macro_rules! contract {
                 &CODECS
             }
             fn route_command(command: &$Command) -> $crate::Route {
-                match *command { $($(#[$c_meta])* $Command::$CommandName(ref request) => $crate::Request::route(request),)* }
+                match *command { $($Command::$CommandName(ref request) => $crate::Request::route(request),)* }
             }
             fn route_query(query: &$Query) -> $crate::Route {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(ref request) => $crate::Request::route(request),)* }
+                match *query { $($Query::$QueryName(ref request) => $crate::Request::route(request),)* }
             }
             fn query_consistency(query: &$Query) -> $crate::ReadConsistency {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(ref request) => $crate::Request::consistency(request),)* }
+                match *query { $($Query::$QueryName(ref request) => $crate::Request::consistency(request),)* }
             }
             fn command_access(command: &$Command) -> $crate::Access {
-                match *command { $($(#[$c_meta])* $Command::$CommandName(ref request) => $crate::Request::access(request),)* }
+                match *command { $($Command::$CommandName(ref request) => $crate::Request::access(request),)* }
             }
             fn query_access(query: &$Query) -> $crate::Access {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(ref request) => $crate::Request::access(request),)* }
+                match *query { $($Query::$QueryName(ref request) => $crate::Request::access(request),)* }
             }
+            fn command_resource(command: &$Command) -> Option<u128> {
+                match *command { $($Command::$CommandName(ref request) => $crate::Request::resource(request),)* }
+            }
+
+            fn query_resource(query: &$Query) -> Option<u128> {
+                match *query { $($Query::$QueryName(ref request) => $crate::Request::resource(request),)* }
+            }
+
+            fn has_preview(command: &$Command) -> bool {
+                match *command { $($Command::$CommandName(_) => <$CommandName as $crate::Request>::HAS_PREVIEW,)* }
+            }
+
+            fn is_heavy(query: &$Query) -> bool {
+                match *query { $($Query::$QueryName(ref request) => $crate::Request::is_heavy(request),)* }
+            }
+
             fn command_name(command: &$Command) -> &'static str {
-                match *command { $($(#[$c_meta])* $Command::$CommandName(_) => stringify!($CommandName),)* }
+                match *command { $($Command::$CommandName(_) => stringify!($CommandName),)* }
             }
             fn query_name(query: &$Query) -> &'static str {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(_) => stringify!($QueryName),)* }
+                match *query { $($Query::$QueryName(_) => stringify!($QueryName),)* }
             }
         }
 
-        $(
-            $(#[$c_meta])*
-            impl From<$CommandName> for $Command {
-                fn from(request: $CommandName) -> Self {
-                    Self::$CommandName(request)
-                }
-            }
-            $(#[$c_meta])*
-            impl $crate::Variant for $CommandName {
-                type Contract = $Contract;
-
-                fn into_message(self) -> $crate::RequestMessage<$Contract> {
-                    $crate::RequestMessage::Command(self.into())
-                }
-                fn reply(message: $crate::ReplyMessage<$Contract>) -> Option<Self::Reply> {
-                    match message {
-                        $crate::ReplyMessage::Reply(reply) => $crate::VariantOf::from_message(reply),
-                        $crate::ReplyMessage::Answer(_) => None,
-                    }
-                }
-            }
-        )*
-        $(
-            $(#[$q_meta])*
-            impl From<$QueryName> for $Query {
-                fn from(request: $QueryName) -> Self {
-                    Self::$QueryName(request)
-                }
-            }
-            $(#[$q_meta])*
-            impl $crate::Variant for $QueryName {
-                type Contract = $Contract;
-
-                fn into_message(self) -> $crate::RequestMessage<$Contract> {
-                    $crate::RequestMessage::Query(self.into())
-                }
-                fn reply(message: $crate::ReplyMessage<$Contract>) -> Option<Self::Reply> {
-                    match message {
-                        $crate::ReplyMessage::Reply(_) => None,
-                        $crate::ReplyMessage::Answer(answer) => $crate::VariantOf::from_message(answer),
-                    }
-                }
-            }
-        )*
+        $crate::__dispatch!($Command -> $Reply, $Refusal { $($CommandName($CommandName)),* });
+        $crate::__dispatch!($Query -> $Answer, $Refusal { $($QueryName($crate::__content!($QueryName $($Removed)?))),* });
+        $($crate::__request!($Contract, $Command as Command, Reply, $CommandName);)*
+        $($crate::__request!($Contract, $Query as Query, Answer, $QueryName $($Removed)?);)*
         $crate::__variants!($Reply { $($ReplyName($ReplyType)),* });
         $crate::__variants!($Answer { $($AnswerName($AnswerType)),* });
+    };
+}
+
+/// The type in a variant of [`contract!`](crate::contract).
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __content {
+    ($Name:ident) => {
+        $Name
+    };
+    ($Name:ident $Removed:ty) => {
+        $Removed
+    };
+}
+
+/// The dispatch of the commands or queries of [`contract!`](crate::contract).
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __dispatch {
+    ($Enum:ident -> $Reply:ident, $Refusal:ty { $($Name:ident($Type:ty)),* }) => {
+        impl $Enum {
+            /// Passes the request to its handler in `service`.
+            #[allow(unreachable_code, unused_variables)]
+            pub fn dispatch<S, C>(self, service: &S, context: C) -> Result<$Reply, $Refusal>
+            where
+                $($Type: $crate::Handle<S, C, $Refusal>,)*
+            {
+                match self { $(Self::$Name(request) => $crate::Handle::handle(request, service, context).map($Reply::from),)* }
+            }
+        }
+    };
+}
+
+/// The conversions of one request of [`contract!`](crate::contract).
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __request {
+    ($Contract:ident, $Enum:ident as $Sent:ident, $Returned:ident, $Name:ident $Removed:ty) => {};
+    ($Contract:ident, $Enum:ident as $Sent:ident, $Returned:ident, $Name:ident) => {
+        impl From<$Name> for $Enum {
+            fn from(request: $Name) -> Self {
+                Self::$Name(request)
+            }
+        }
+
+        impl $crate::Variant for $Name {
+            type Contract = $Contract;
+
+            fn into_message(self) -> $crate::RequestMessage<$Contract> {
+                $crate::RequestMessage::$Sent(self.into())
+            }
+
+            fn reply(message: $crate::ReplyMessage<$Contract>) -> Option<Self::Reply> {
+                let $crate::ReplyMessage::$Returned(reply) = message else { return None };
+                $crate::VariantOf::from_message(reply)
+            }
+        }
     };
 }
 
@@ -194,6 +281,12 @@ macro_rules! contract {
 #[macro_export]
 macro_rules! __variants {
     ($Enum:ident { $($Name:ident($Type:ty)),* }) => {
+        impl From<$crate::Removed> for $Enum {
+            fn from(removed: $crate::Removed) -> Self {
+                match removed {}
+            }
+        }
+
         $(
             impl From<$Type> for $Enum {
                 fn from(value: $Type) -> Self {

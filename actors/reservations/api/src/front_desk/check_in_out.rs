@@ -2,8 +2,7 @@
 
 use api_types::{OptionalBody, scope};
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, PreviewCheckOut, Reservation,
-    RoomWarning, Status, Undo,
+    CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, Reservation, RoomWarning, Status, Undo,
 };
 use domain::{Money, ReservationId};
 use edge::{ApiError, IfMatch, SignedIn, WithETag};
@@ -318,7 +317,9 @@ impl Api {
         let check_out =
             CheckOut { reservation, stay, penalty: terms.fee, keep_price: terms.keep_price, expect };
         let done = if dry_run {
-            self.0.call(&call, PreviewCheckOut { check_out }).await?
+            // The `ETag` is that of the version that was previewed, for the check-out's `If-Match`.
+            let after = self.0.preview(&call, check_out).await?;
+            Reservation { version: after.version - 1, ..after }
         } else {
             self.0.call(&call, check_out).await?
         };

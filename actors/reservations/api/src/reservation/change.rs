@@ -2,8 +2,8 @@
 
 use api_types::{Body, Money, OptionalBody, scope};
 use contracts::reservations::{
-    self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, GetReservation, PreviewCancelRoom, PreviewChange,
-    Quote, StayChange, WithdrawChange,
+    self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStay, GetReservation, Quote, StayChange,
+    WithdrawChange,
 };
 use domain::ReservationId;
 use edge::{ApiError, ClientAddress, Created, IfMatch, SignedIn, WithETag};
@@ -145,19 +145,13 @@ impl Api {
         let ReservationChange { offer, fee, keep_price } = change.0;
         let quote = self.quote(reservation, &offer)?;
         let expect = expected_version(if_match.0.as_ref())?;
-        let change = PreviewChange { reservation, quote, penalty: fee, keep_price };
-        if dry_run.0 {
-            let call = caller.call();
-            let change = self.0.call(&call, change).await?;
-            let found = self.0.call(&call, GetReservation { reservation }).await?;
-            if expect.is_some_and(|version| version != found.version) {
-                return Err(problem(contracts::reservations::Refusal::Changed).into());
-            }
-            return Ok(self.response(&caller, found, change).await);
-        }
+        let change = ChangeStay { expect, penalty: fee, keep_price, ..ChangeStay::new(reservation, quote) };
         let call = caller.call();
+        if dry_run.0 {
+            return self.previewed(&caller, self.0.preview(&call, change).await?).await;
+        }
         let address = (&self.0.visitor_limits, ClientAddress::of(request));
-        match changes::change_stay(&self.0.client, &call, address, change, expect).await {
+        match changes::change_stay(&self.0.client, &call, address, change).await {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => Err(edge::api_error(failure, problem)),
         }
@@ -223,9 +217,7 @@ impl Api {
             refunds_at_day_end: cancellation.0.refund_at_day_end,
         };
         if dry_run.0 {
-            let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
-            let found = self.0.call(&call, GetReservation { reservation }).await?;
-            return Ok(self.response(&caller, found, change).await);
+            return self.previewed(&caller, self.0.preview(&call, cancel).await?).await;
         }
         let changed = self.0.client.call(&call, cancel).await;
         let changed = changed.map_err(|failure| edge::api_error(failure, problem))?;
@@ -264,6 +256,19 @@ impl Api {
         quote.ok_or_else(|| {
             ApiError::invalid("/offer", "not-an-offer", "not a valid offer for this reservation")
         })
+    }
+
+    /// A dry run shows the change beside the reservation as it is.
+    async fn previewed(
+        &self,
+        caller: &SignedIn,
+        changed: reservations::ChangedReservation,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let stored =
+            self.0.call(&caller.call(), GetReservation { reservation: changed.reservation.id }).await?;
+        let change =
+            StayChange { status: reservations::ChangeStatus::Preview, expires_at: None, ..changed.change };
+        Ok(self.response(caller, stored, change).await)
     }
 
     pub(super) async fn response(

@@ -3,16 +3,15 @@
 use contracts::payments::{DisputeState, DisputeStatus, RefundReason, RefundSums};
 use contracts::reservations::{ReceivedPayment, Reservation};
 use domain::{Money, PaymentId};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::folio::{Posting, refund};
-use crate::{Effect, Occasion, Recipient, Reservations};
+use crate::{Effect, Occasion, Recipient, Turn};
 
 /// Records the disputes in a payment's report. Call this before posting its refunds. The caller saves the
 /// reservation.
 pub(super) fn follow(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     id: PaymentId,
     sums: RefundSums,
@@ -50,7 +49,7 @@ fn is_news(before: Option<DisputeState>, after: DisputeState) -> bool {
 }
 
 /// Repeats a payment's refund order. The order states the total to refund, so nothing is refunded twice.
-fn order_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, payment: &ReceivedPayment) {
+fn order_again(turn: &mut Turn<'_>, reservation: &Reservation, payment: &ReceivedPayment) {
     let reason = match reservation.status() {
         _ if payment.is_rejected() => RefundReason::TooLate,
         status if status.takes_rooms() => RefundReason::Changed,

@@ -2,19 +2,18 @@
 
 use contracts::payments::CapturedPayment;
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::books::Books;
 use crate::folio::Posting;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// Dates the lines of `payment` that were just posted, which follow the first `known`.
 ///
 /// Refunds arrive as one sum. The lost ones are the latest, so a line of 50 for refunds of 10, 20 and 30 becomes two lines, with the
 /// days of the last two.
 pub(super) fn move_lines(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     known: usize,
     payment: &CapturedPayment,

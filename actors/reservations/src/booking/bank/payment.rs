@@ -8,7 +8,6 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use domain::Money;
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::booking::change::pending;
@@ -18,11 +17,12 @@ use crate::booking::{confirm, extend_hold, find, lost_booking, record, save};
 use crate::books::Books;
 use crate::folio::{Posting, refund};
 use crate::inventory::room_nights::{self, Rooms};
-use crate::{Effect, Occasion, Recipient, Reservations, clock};
+use crate::{Effect, Occasion, Recipient, Turn, clock};
 
 /// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
 /// at most once.
-pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
+#[group::handler]
+fn accepted(turn: &mut Turn<'_>, request: PaymentAccepted) {
     let found =
         find(turn, request.reservation).filter(|found| found.dues.open_payment == Some(request.payment));
     let Some(before) = found else { return };
@@ -35,7 +35,8 @@ pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccept
 }
 
 /// A payment failed: another attempt is allowed.
-pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) {
+#[group::handler]
+fn failed(turn: &mut Turn<'_>, request: PaymentFailed) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let was_open = reservation.dues.open_payment.take_if(|open| *open == request.payment).is_some();
     let was_charge = collect::is_charge(&reservation, request.payment);
@@ -56,7 +57,8 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
     save(turn, reservation, now);
 }
 
-pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
+#[group::handler]
+fn succeeded(turn: &mut Turn<'_>, request: PaymentSucceeded) {
     let PaymentSucceeded { reservation: id, payment, amount, .. } = request;
     let Some(mut reservation) = find(turn, id) else {
         return turn.emit(id.0, PaymentUnmatched { payment });
@@ -80,7 +82,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
 
 /// Accepts a payment if it is due or staff has entered it, and returns whether it was. The caller saves the reservation.
 pub(super) fn receive(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     paid: PaymentSucceeded,
     now: Timestamp,
@@ -103,11 +105,7 @@ pub(super) fn receive(
 
 /// Gives a payment that was just posted its method, and the other details that staff has entered. It is booked on its value date if
 /// that day is still open, as after a restore.
-pub(super) fn keep_details(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    paid: &PaymentSucceeded,
-) {
+pub(super) fn keep_details(turn: &mut Turn<'_>, reservation: &mut Reservation, paid: &PaymentSucceeded) {
     let PaymentSucceeded { payment, method, invoice, value_date, .. } = *paid;
     let own_day = value_date.filter(|date| *date >= Books::current(turn, reservation.hotel).open_day);
     if let Some(received) = reservation.billing.payments.iter_mut().find(|received| received.id == payment) {
@@ -121,7 +119,7 @@ pub(super) fn keep_details(
 }
 
 fn accept(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     paid: &PaymentSucceeded,
     now: Timestamp,
@@ -173,12 +171,7 @@ fn accept(
 }
 
 /// Confirms a hold, even an expired one, with a card payment of `amount`. Returns whether it was confirmed.
-fn confirm_paid(
-    turn: &mut Turn<'_, Reservations>,
-    hold: &mut Reservation,
-    amount: Money,
-    now: Timestamp,
-) -> bool {
+fn confirm_paid(turn: &mut Turn<'_>, hold: &mut Reservation, amount: Money, now: Timestamp) -> bool {
     if amount != hold.total() && amount != Money::new(hold.due_in_advance(), hold.currency) {
         return false;
     }
@@ -194,7 +187,7 @@ fn confirm_paid(
 
 /// Confirms a hold, unless it has expired and cannot have its rooms again. Returns whether it was confirmed.
 fn confirm_hold(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hold: &mut Reservation,
     checked: unpaid::WithinLimits,
     now: Timestamp,
@@ -212,7 +205,7 @@ fn confirm_hold(
 
 /// Takes the rooms of an expired hold again, for all nights or for none. Restrictions are ignored, because
 /// the stay met them when it was held. Check-in must not be before the business date.
-fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+fn take_rooms_again(turn: &mut Turn<'_>, reservation: &Reservation) -> bool {
     let now = clock::now(turn, reservation.hotel);
     let today = Posting::at(turn, reservation, now).today;
     let rooms = room_nights::of_nights(reservation.kept_nights());
@@ -231,7 +224,8 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
 }
 
 /// A refund was started, succeeded or failed.
-pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundChanged) {
+#[group::handler]
+fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let now = clock::now(turn, reservation.hotel);
     let before = reservation.clone();

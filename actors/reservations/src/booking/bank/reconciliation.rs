@@ -8,11 +8,12 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     BeginPass, BookingState, CancelledCharges, CompareCaptured, Compared, FolioItem, GetBookingStates,
-    ListPaid, LostChange, MarkReconciled, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservation,
-    ResumeCharges, State, Status, StayStatus, TimelineEvent,
+    GetReconciledUntil, ListPaid, LostChange, MarkReconciled, PaidReservation, PaymentSucceeded,
+    ReconcilePayment, ReconcileRecoveryRecord, Reservation, ResumeCharges, State, Status, StayStatus,
+    TimelineEvent,
 };
 use domain::{Money, PaymentId, ReservationId};
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
 use super::payment::{keep_details, receive};
@@ -22,9 +23,10 @@ use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
 use crate::indexes::PAID;
 use crate::state::{CARD_GENERATIONS, RECONCILED, RESERVATIONS, Timer};
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
-pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
+#[group::handler]
+fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
     let mut compared = Compared::default();
     for payment in request.payments.iter().take(PAGE_MAX as usize) {
         let found = view.get(&RESERVATIONS, &payment.reservation);
@@ -44,7 +46,8 @@ pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Co
 }
 
 /// One page of the paid reservations that changed in a period.
-pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservation> {
+#[group::handler]
+fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservation> {
     let after = request.after.unwrap_or((request.from, ReservationId(0)));
     let rows = view.scan_after(&PAID, &(), &after, false).take_while(|((at, _), ())| *at <= request.until);
     let paid = rows.filter_map(|((changed_at, id), ())| {
@@ -55,7 +58,8 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
     paid.take(PAGE_MAX as usize).collect()
 }
 
-pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
+#[group::handler]
+fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
     let generation = view.generation();
     let state = |(id, payment): &(ReservationId, PaymentId)| {
         let is_card_since_loss = view.get(&CARD_GENERATIONS, &(*id, *payment)) == Some(generation);
@@ -85,7 +89,7 @@ fn booking_state(found: &Reservation) -> BookingState {
 /// Records at the bank that a reservation was cancelled, or that the amount to charge to its saved card has
 /// changed.
 pub(in crate::booking) fn write_recovery_record(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,
 ) {
@@ -147,7 +151,11 @@ fn fees(reservation: &Reservation) -> i64 {
 
 /// Reapplies a lost cancellation, or reports a lost change. A booking that was lost entirely has a separate
 /// finding.
-pub(crate) fn reconcile_recovery_record(turn: &mut Turn<'_, Reservations>, record: RecoveryRecord) {
+#[group::handler]
+fn reconcile_recovery_record(
+    turn: &mut Turn<'_>,
+    ReconcileRecoveryRecord { record, .. }: ReconcileRecoveryRecord,
+) {
     let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(record.kind);
     let Some(mut reservation) = find(turn, record.reservation).filter(lacks) else { return };
     let now = clock::now(turn, reservation.hotel);
@@ -179,7 +187,7 @@ pub(crate) fn reconcile_recovery_record(turn: &mut Turn<'_, Reservations>, recor
 }
 
 fn report(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     of: &Reservation,
     payment: PaymentId,
     kind: FindingKind,
@@ -188,7 +196,8 @@ fn report(
     turn.emit(of.id.0, ReportFinding { payment, reservation: of.id, hotel: of.hotel, kind, outcome });
 }
 
-pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: ReconcilePayment) {
+#[group::handler]
+fn reconcile_payment(turn: &mut Turn<'_>, request: ReconcilePayment) {
     let key = request.payment.reservation.0;
     let payment = request.payment.payment;
     match resolve(turn, &request.payment) {
@@ -197,20 +206,23 @@ pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: Reco
     }
 }
 
-pub(crate) fn begin_pass(turn: &mut Turn<'_, Reservations>, request: BeginPass) {
+#[group::handler]
+fn begin_pass(turn: &mut Turn<'_>, request: BeginPass) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.begin(request.from, request.until, turn.now(), turn.generation());
     turn.put(&RECONCILED, &0, &compared);
 }
 
-pub(crate) fn resume_charges(turn: &mut Turn<'_, Reservations>, request: ResumeCharges) {
+#[group::handler]
+fn resume_charges(turn: &mut Turn<'_>, request: ResumeCharges) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.catch_up(request.until);
     turn.put(&RECONCILED, &0, &compared);
     collect::resume(turn);
 }
 
-pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkReconciled) {
+#[group::handler]
+fn mark_reconciled(turn: &mut Turn<'_>, request: MarkReconciled) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.complete(request.until);
     turn.put(&RECONCILED, &0, &compared);
@@ -218,7 +230,7 @@ pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkRe
 
 /// `None` if the payment matches nothing that is due. The guest may hold a confirmation, so only staff can
 /// refund it.
-fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Option<FindingOutcome> {
+fn resolve(turn: &mut Turn<'_>, payment: &CapturedPayment) -> Option<FindingOutcome> {
     let id = payment.reservation;
     let captured = payment.captured;
     let found = find(turn, id);
@@ -291,7 +303,7 @@ fn lost_event(payment: &CapturedPayment) -> PaymentSucceeded {
 /// remaining money may be a fee, or a refund that never reached the bank, so it stays on the folio as owed to
 /// the guest.
 fn cancel_by_refund(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     payment: &CapturedPayment,
     now: Timestamp,
@@ -317,7 +329,7 @@ fn cancel_by_refund(
 
 /// Re-enters a lost cancellation. The guest has already been notified.
 fn cancel_again(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     fee: i64,
     now: Timestamp,
@@ -334,4 +346,9 @@ fn cancel_again(
     let charges = Posting::at(turn, reservation, now).cancel(reservation, fee);
     // Payments at the hotel may have been lost too.
     has_charges.then_some(CancelledCharges { collectable: 0, ..charges })
+}
+
+#[group::handler]
+fn get_reconciled_until(view: &View<'_>, _: GetReconciledUntil) -> contracts::payments::ReconciledUntil {
+    view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation())
 }

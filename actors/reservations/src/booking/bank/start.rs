@@ -8,19 +8,16 @@ use contracts::reservations::{
 };
 use contracts::{scope, staff_may};
 use domain::{Date, Money};
-use group::Turn;
 
 use crate::booking::dues::{collect, mandate, open};
 use crate::booking::sale::{hold_limits, unpaid};
-use crate::booking::{find, find_with_scope, save};
+use crate::booking::{find, save};
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, access, clock, frame, zone};
 
-pub(crate) fn by_card(
-    turn: &mut Turn<'_, Reservations>,
-    request: StartPayment,
-) -> Result<PaymentOpening, Refusal> {
+#[group::handler]
+fn by_card(turn: &mut Turn<'_>, request: StartPayment) -> Result<PaymentOpening, Refusal> {
     let found = find(turn, request.reservation)
         .filter(|found| access::may_reach(turn.caller(), found, scope::RESERVATIONS_READ));
     let reservation = found.ok_or(Refusal::NoSuchReservation)?;
@@ -40,10 +37,8 @@ pub(crate) fn by_card(
     Ok(start(turn, reservation, amount, payer, Tender::ChosenCard { card, return_url, by }))
 }
 
-pub(crate) fn at_hotel(
-    turn: &mut Turn<'_, Reservations>,
-    request: &RecordPayment,
-) -> Result<PaymentOpening, Refusal> {
+#[group::handler]
+fn at_hotel(turn: &mut Turn<'_>, request: &RecordPayment) -> Result<PaymentOpening, Refusal> {
     let RecordPayment { reservation, method, amount, value_date, mode, invoice, payer } = *request;
     let found =
         find(turn, reservation).filter(|found| staff_may(turn.caller(), found.hotel, scope::BILLING_WRITE));
@@ -63,11 +58,9 @@ pub(crate) fn at_hotel(
 }
 
 /// Opens the payment of the other booking. The credit leaves its own booking when `payments` reports the payout.
-pub(crate) fn with_credit(
-    turn: &mut Turn<'_, Reservations>,
-    request: &MoveCredit,
-) -> Result<PaymentOpening, Refusal> {
-    let from = find_with_scope(turn, request.reservation, scope::REFUNDS_WRITE)?;
+#[group::handler]
+fn with_credit(turn: &mut Turn<'_>, request: &MoveCredit) -> Result<PaymentOpening, Refusal> {
+    let (from, _) = frame::open(turn, request)?;
     let source =
         from.accepted_payments().find(|one| one.id == request.payment).ok_or(Refusal::NoSuchPayment)?;
     let fits = |to: &Reservation| {
@@ -112,7 +105,7 @@ pub(crate) fn with_credit(
 
 /// Refuses only what cannot be true of money that has arrived.
 fn check_entry(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     amount: Option<Money>,
     value_date: Option<Date>,
@@ -147,7 +140,7 @@ fn check_entry(
 }
 
 fn start(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut reservation: Reservation,
     amount: Option<Money>,
     payer: Option<Payer>,

@@ -2,16 +2,16 @@
 
 use contracts::payments::Tender;
 use contracts::reservations::{PaymentVoided, ReplacingPayment};
-use group::Turn;
 
 use crate::booking::dues::open;
 use crate::booking::{find, save};
 use crate::folio::{Posting, receipt};
 use crate::state::HOTELS;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// Reverses the payment's lines, and opens any replacement in the same turn, so that no crash can lose the money.
-pub(crate) fn voided(turn: &mut Turn<'_, Reservations>, request: PaymentVoided) {
+#[group::handler]
+fn voided(turn: &mut Turn<'_>, request: PaymentVoided) {
     let PaymentVoided { reservation: id, payment, by, reason, replacement } = request;
     let Some(mut reservation) = find(turn, id) else { return };
     // A repeated event finds it voided.

@@ -2,8 +2,6 @@
 //! for a new booking.
 
 use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
-use contracts::scope;
-use group::Turn;
 
 use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
 use crate::access::require_version;
@@ -11,17 +9,15 @@ use crate::blocks::pick_up;
 use crate::booking::check_guest_name;
 use crate::booking::sale::hold::check_quote;
 use crate::booking::sale::promotions;
-use crate::booking::{find_with_scope, require_guest, save};
+use crate::booking::{require_guest, save};
 use crate::folio::{self, Posting};
 use crate::inventory::room_nights;
-use crate::{Reservations, clock};
+use crate::{Turn, frame};
 
-pub(crate) fn add_stays(
-    turn: &mut Turn<'_, Reservations>,
-    request: AddStays,
-) -> Result<Reservation, Refusal> {
-    let AddStays { reservation: id, quote: added, guest_names, expect } = request;
-    let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
+#[group::handler]
+fn add_stays(turn: &mut Turn<'_>, request: AddStays) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open_any_version(turn, &request)?;
+    let AddStays { quote: added, guest_names, expect, .. } = request;
     // A retry, because the first reply was lost. A caller who sends the current version is adding the same
     // rooms again on purpose.
     if expect != Some(reservation.version) && was_added(&reservation, &added) {
@@ -32,7 +28,6 @@ pub(crate) fn add_stays(
     for (room, name) in (0..).zip(&guest_names) {
         check_guest_name(name.as_deref(), room < added.rooms)?;
     }
-    let now = clock::now(turn, reservation.hotel);
     if now > added.expires_at || added.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }

@@ -5,22 +5,19 @@ use contracts::reservations::{
     Quote, Refusal, Reservation, Status, StayChange, StayState, check_children,
 };
 use domain::Hotel;
-use group::Turn;
 
 use super::{change_hold, kept_nights, pending, take_effect, terms};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
+use crate::booking::dues::credit::within_rights;
 use crate::booking::sale::unpaid;
-use crate::booking::{find_expected, find_visible, save};
+use crate::booking::save;
 use crate::folio::{Posting, split};
 use crate::inventory::room_nights;
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock};
+use crate::{Turn, access, frame};
 
-pub(crate) fn cancel_room(
-    turn: &mut Turn<'_, Reservations>,
-    request: &CancelRoom,
-) -> Result<ChangedReservation, Refusal> {
-    let found = find_visible(turn, request.reservation)?;
+pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<ChangedReservation, Refusal> {
+    let (found, now) = frame::open_any_version(turn, request)?;
     // A retry, because the first reply was lost.
     if let Some(change) =
         found.changes.latest.clone().filter(|change| change.cancelled_room == Some(request.stay))
@@ -28,9 +25,8 @@ pub(crate) fn cancel_room(
         return Ok(ChangedReservation { reservation: found, change: *change });
     }
     let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let mut reservation =
-        split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay))?;
-    let now = clock::now(turn, hotel.id);
+    access::require_version(found.version, request.expect)?;
+    let mut reservation = split::for_change(found, Some(request.stay))?;
     let is_staff = access::is_desk(turn.caller(), hotel.id);
     let caller = Caller { principal: turn.caller(), is_staff };
     let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
@@ -140,4 +136,12 @@ pub(crate) fn terms(
         ),
     };
     Ok(StayChange { cancelled_room: Some(request.stay), ..change })
+}
+
+#[group::handler]
+fn cancel_room_within_rights(
+    turn: &mut Turn<'_>,
+    request: &CancelRoom,
+) -> Result<ChangedReservation, Refusal> {
+    within_rights(turn, request.reservation, |turn| cancel_room(turn, request))
 }

@@ -11,11 +11,10 @@ pub(crate) mod price;
 pub(crate) mod terms;
 
 use contracts::reservations::{
-    ChangeStatus, ChangeStay, ChangedReservation, Collection, OFFER_SECS, PartyError, PaymentRequest,
-    PreviewChange, Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, RoomNights, Status, StayChange,
-    TimelineEvent, WithdrawChange,
+    ChangeStatus, ChangeStay, ChangedReservation, Collection, OFFER_SECS, PartyError, PaymentRequest, Quote,
+    ROOMS_MAX, Refusal, RequestReason, Reservation, RoomNights, Status, StayChange, TimelineEvent,
+    WithdrawChange,
 };
-use group::Turn;
 use protocol::Timestamp;
 
 use super::cancel::Caller;
@@ -23,45 +22,33 @@ use super::dues::collect;
 use super::sale::hold_limits::{self, End};
 use super::sale::unpaid;
 use super::stay::invite_to_review;
-use super::{cancel_open_payment, find_expected, find_visible, mail, record, save};
+use super::{cancel_open_payment, mail, record, save};
 use crate::blocks::pick_up;
+use crate::booking::dues::credit::within_rights;
 use crate::booking::{lost_booking, portal_pause};
-use crate::clock::HotelClock;
 use crate::folio::{self, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
 use crate::state::{HOTELS, ROOM_TYPES, SETTINGS};
-use crate::{Occasion, Reservations, access, zone};
+use crate::{Occasion, Turn, access, frame, zone};
 
 /// The maximum number of changes to a confirmed reservation.
 const CHANGES_MAX: u8 = 63;
 
-pub(crate) fn change_stay(
-    turn: &mut Turn<'_, Reservations>,
-    request: ChangeStay,
-) -> Result<ChangedReservation, Refusal> {
-    let ChangeStay { reservation: id, expect, quote, penalty, address, keep_price } = request;
-    let found = find_visible(turn, id)?;
-    // A retry, because the first reply was lost.
-    if let Some(change) = made(&found, &quote, keep_price) {
+pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<ChangedReservation, Refusal> {
+    let ChangeStay { reservation: id, ref quote, address, keep_price, .. } = request;
+    let (found, now) = frame::open_any_version(turn, &request)?;
+    if let Some(change) = made(&found, quote, keep_price) {
         return Ok(ChangedReservation { reservation: found, change });
     }
     let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let found = find_expected(turn, id, expect)?;
+    access::require_version(found.version, request.expect)?;
     let mut reservation = split::for_change(found, quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
-    let clock = HotelClock::of(turn, reservation.hotel);
-    let now = clock.now;
     let by_staff = access::is_desk(turn.caller(), reservation.hotel);
     let caller = Caller { principal: turn.caller(), is_staff: by_staff };
     let list_total = if keep_price { Some(quote.total) } else { quote.list_total };
-    let mut change = terms::terms(
-        caller,
-        &reservation,
-        &hotel,
-        PreviewChange { reservation: id, quote, penalty, keep_price },
-        now,
-    )?;
+    let mut change = terms::terms(caller, &reservation, &hotel, request, now)?;
     if let Some(list_total) = list_total {
         access::require(turn.caller(), reservation.hotel, contracts::scope::REFUNDS_WRITE)?;
         // If no night is left, a kept price is a fee.
@@ -141,17 +128,14 @@ pub(crate) fn change_stay(
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
 }
 
-pub(crate) fn withdraw_change(
-    turn: &mut Turn<'_, Reservations>,
-    request: WithdrawChange,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn withdraw_change(turn: &mut Turn<'_>, request: WithdrawChange) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     // The change was already withdrawn, or has ended.
     if reservation.changes.pending.is_none() {
         return Ok(reservation);
     }
     // No writes above this line, no refusals below it.
-    let now = HotelClock::of(turn, reservation.hotel).now;
     pending::end(turn, &mut reservation, now);
     Ok(save(turn, reservation, now))
 }
@@ -173,7 +157,7 @@ fn check_stay_count(reservation: &Reservation, quote: &Quote) -> Result<(), Refu
 /// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights. Rooms that are
 /// added have no `booked` stay, so no restriction is waived for them.
 fn check_sold(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     booked: Option<&Reservation>,
     own: &RoomNights,
     quote: &Quote,
@@ -208,12 +192,7 @@ fn check_sold(
 
 /// Gives a hold its new stay and total. If the payment that is cancelled here succeeds anyway, it is for the
 /// old total and is refunded.
-fn change_hold(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    quote: &Quote,
-    now: Timestamp,
-) {
+fn change_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, quote: &Quote, now: Timestamp) {
     cancel_open_payment(turn, reservation);
     reservation.dues.open_payment = None;
     reservation.accept(quote);
@@ -228,7 +207,7 @@ fn change_hold(
 /// Applies a change to a confirmed reservation, and posts the change's payment if there is one. The caller
 /// updates the inventory.
 fn take_effect(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     change: StayChange,
     now: Timestamp,
@@ -270,4 +249,12 @@ fn take_effect(
     if has_fee {
         collect::collect(turn, reservation, now);
     }
+}
+
+#[group::handler]
+fn change_stay_within_rights(
+    turn: &mut Turn<'_>,
+    request: ChangeStay,
+) -> Result<ChangedReservation, Refusal> {
+    within_rights(turn, request.reservation, |turn| change_stay(turn, request))
 }

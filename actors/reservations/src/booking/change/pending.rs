@@ -4,11 +4,10 @@
 use contracts::payments::CancelPayment;
 use contracts::reservations::{ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent};
 use domain::{Money, PaymentId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::take_effect;
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::record;
 use crate::booking::sale::hold_limits::{self, End};
 use crate::clock::HotelClock;
@@ -16,7 +15,7 @@ use crate::inventory::room_nights;
 use crate::state::{SETTINGS, Timer};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
-pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, change: StayChange) {
+pub(super) fn begin(turn: &mut Turn<'_>, reservation: &mut Reservation, change: StayChange) {
     let clock = HotelClock::of(turn, reservation.hotel);
     let expires_at = clock.now.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_secs.into());
     let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
@@ -26,7 +25,7 @@ pub(super) fn begin(turn: &mut Turn<'_, Reservations>, reservation: &mut Reserva
 }
 
 /// Ends the pending change, if any, and releases the rooms that only the new stay needs.
-pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+pub(crate) fn end(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
     let old = room_nights::of_nights(reservation.kept_nights());
     let both = room_nights::of_both(&old, &room_nights::after_change(reservation, &change.quote));
@@ -35,7 +34,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
 }
 
 /// Ends the pending change, if any. The caller releases its rooms.
-pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+pub(super) fn give_up(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     let Some(pending) = reservation.changes.pending.take() else { return };
     if let Some(payment) = pending.change.payment {
         turn.emit(reservation.id.0, CancelPayment { payment, expect: None });
@@ -46,7 +45,7 @@ pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
 
 /// Applies the pending change if this is its payment, and returns whether it did.
 pub(crate) fn pay(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     payment: PaymentId,
     amount: Money,

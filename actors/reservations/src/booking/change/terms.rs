@@ -6,8 +6,8 @@
 //! to cancel either. Otherwise a change would be a way around the fee. [`fees`] calculates the amount.
 
 use contracts::reservations::{
-    BookedDiscounts, CancelledBy, ChangeStatus, FolioItem, InvalidField, Owner, PaymentSchedule, Policy,
-    PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
+    BookedDiscounts, CancelledBy, ChangeStatus, ChangeStay, FolioItem, InvalidField, Owner, PaymentSchedule,
+    Policy, Quote, Refusal, Reservation, Status, StayChange,
 };
 use domain::{Hotel, Penalty};
 use protocol::Timestamp;
@@ -26,10 +26,10 @@ pub(crate) fn terms(
     caller: Caller<'_>,
     reservation: &Reservation,
     hotel: &Hotel,
-    request: PreviewChange,
+    request: ChangeStay,
     now: Timestamp,
 ) -> Result<StayChange, Refusal> {
-    let PreviewChange { mut quote, penalty, keep_price, .. } = request;
+    let ChangeStay { mut quote, penalty, keep_price, .. } = request;
     check_quote(&quote, quote.stay.length())?;
     if quote.hotel != reservation.hotel {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));

@@ -5,16 +5,15 @@ use contracts::reservations::{
     FolioItem, Payer, PaymentSucceeded, RefundChanged, Reservation, Totals, WriteOffKind,
 };
 use domain::{Hotel, HotelMethod};
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::folio::Posting;
 use crate::state::HOTELS;
 
 /// The hotel, if it rounds the amounts of this method.
 pub(super) fn rounding_hotel(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     method: Option<HotelMethod>,
 ) -> Option<Hotel> {
@@ -28,7 +27,7 @@ pub(super) fn rounding_hotel(
 
 /// Called after a payment is posted. It can settle its own payer, or the booker and the guests for whom it has shares.
 pub(in crate::booking) fn round_payment(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &mut Reservation,
     paid: &PaymentSucceeded,
     now: Timestamp,
@@ -52,7 +51,7 @@ pub(in crate::booking) fn round_payment(
 
 /// Called after a refund is posted.
 pub(in crate::booking) fn round_payout(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &mut Reservation,
     before: &Reservation,
     refund: &RefundChanged,

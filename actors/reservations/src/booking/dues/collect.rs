@@ -9,20 +9,17 @@ use contracts::reservations::{
     ChargePostponed, Collection, InvalidField, Payer, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
     RequestReason, Reservation, RetryCharge, State, Status, Stay, StayState, TimelineEvent, WaiveFees,
 };
-use contracts::scope;
 use domain::{Money, PaymentId, ReservationId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{mandate, open};
-use crate::access::require_version;
-use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
+use crate::booking::{cancel_open_payment, find, mail, mail_guest, record, save};
 use crate::books::losses;
 use crate::books::state::HELD_CHARGES;
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, POSTPONED, RECONCILED, Timer};
-use crate::{Occasion, Reservations, zone};
+use crate::{Occasion, Turn, frame, zone};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
 const WAIT_SECS: i64 = 15 * 60;
@@ -31,7 +28,7 @@ const WAIT_SECS: i64 = 15 * 60;
 const LINK_INTERVAL_SECS: i64 = 60;
 
 /// Sets the timers for the collections of a reservation that are due after an instant.
-pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, after: Timestamp) {
+pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation, after: Timestamp) {
     let goes_on = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
     let mut times: std::collections::BTreeSet<_> =
         reservation.parts.iter().filter_map(|part| part.payment.charge_at).filter(|_| goes_on).collect();
@@ -50,7 +47,7 @@ pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 }
 
 /// Since the timer was set, the amount may have been paid or the stay moved.
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
     if turn.has(&POSTPONED, &id) {
         turn.remove(&POSTPONED, &id);
     }
@@ -67,11 +64,7 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 }
 
 /// Collects the amount that is overdue, if any is. The caller saves the reservation.
-pub(in crate::booking) fn collect(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    now: Timestamp,
-) {
+pub(in crate::booking) fn collect(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     // Whoever has checked out has settled with the desk.
     if !reservation.is_on_credit()
         || can_be_undone(reservation, now)
@@ -119,7 +112,7 @@ pub(in crate::booking) fn collect(
     }
 }
 
-pub(in crate::booking) fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
+pub(in crate::booking) fn is_set_back(turn: &Turn<'_>) -> bool {
     turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
 }
 
@@ -129,14 +122,15 @@ fn is_left_to_staff(reservation: &Reservation) -> bool {
 }
 
 /// Continues the collections that have waited for the reconciliation, each in a turn of its own.
-pub(in crate::booking) fn resume(turn: &mut Turn<'_, Reservations>) {
+pub(in crate::booking) fn resume(turn: &mut Turn<'_>) {
     for (id, ()) in turn.first(&POSTPONED, usize::MAX) {
         turn.schedule(turn.now(), Timer::Collect(id));
     }
 }
 
 /// `payments` has not made a charge, because data was lost.
-pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostponed) {
+#[group::handler]
+fn postponed(turn: &mut Turn<'_>, request: ChargePostponed) {
     let Some(before) = find(turn, request.reservation) else { return };
     let mut reservation = before.clone();
     reservation.dues.open_payment.take_if(|open| *open == request.payment);
@@ -163,18 +157,18 @@ fn no_shows_final_at(reservation: &Reservation) -> Option<Timestamp> {
 }
 
 /// Begins anew after the charges have changed. A charge for the old ones is cancelled.
-pub(in crate::booking) fn restart(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+pub(in crate::booking) fn restart(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     if let Some(Collection::Charging { payment, .. }) = reservation.dues.collection.take() {
         turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment, expect: None });
     }
 }
 
 /// Collects again later, by the server's time, like the payment that it may wait for.
-pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn wait(turn: &mut Turn<'_>, id: ReservationId) {
     turn.schedule(turn.now().plus_secs(WAIT_SECS), Timer::Collect(id));
 }
 
-fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64, now: Timestamp) {
+fn charge(turn: &mut Turn<'_>, reservation: &mut Reservation, amount: i64, now: Timestamp) {
     let Some(card) = reservation.dues.card.as_ref().map(|card| card.payment) else { return };
     let key = reservation.billing.payments.iter().filter(|received| received.method.is_none()).count() as u32;
     let tender = Tender::SavedCard { card, key };
@@ -190,7 +184,7 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
 }
 
 pub(in crate::booking) fn request(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     amount: i64,
     reason: RequestReason,
@@ -219,7 +213,7 @@ pub(in crate::booking) fn is_charge(reservation: &Reservation, id: PaymentId) ->
 
 /// The charge of the saved card has failed.
 pub(in crate::booking) fn failed(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     failure: &PaymentFailed,
     now: Timestamp,
@@ -281,11 +275,9 @@ fn beside_virtual_card(reservation: &Reservation) -> Result<Option<Money>, Refus
     Ok(Some(Money::new(due - card, reservation.currency)))
 }
 
-pub(crate) fn request_payment(
-    turn: &mut Turn<'_, Reservations>,
-    command: &RequestPayment,
-) -> Result<Reservation, Refusal> {
-    let (mut reservation, now) = find_idle(turn, command.reservation, command.expect)?;
+#[group::handler]
+fn request_payment(turn: &mut Turn<'_>, command: &RequestPayment) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = open_idle(turn, command)?;
     if reservation.booker.guest.email.is_none() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
@@ -311,11 +303,9 @@ pub(crate) fn request_payment(
     Ok(save(turn, reservation, now))
 }
 
-pub(crate) fn retry_charge(
-    turn: &mut Turn<'_, Reservations>,
-    command: &RetryCharge,
-) -> Result<Reservation, Refusal> {
-    let (mut reservation, now) = find_idle(turn, command.reservation, command.expect)?;
+#[group::handler]
+fn retry_charge(turn: &mut Turn<'_>, command: &RetryCharge) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = open_idle(turn, command)?;
     let amount = match command.amount {
         Some(_) => {
             let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -353,14 +343,10 @@ pub(crate) fn retry_charge(
     Ok(save(turn, reservation, now))
 }
 
-pub(crate) fn waive_fees(
-    turn: &mut Turn<'_, Reservations>,
-    command: &WaiveFees,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_with_scope(turn, command.reservation, scope::REFUNDS_WRITE)?;
-    require_version(reservation.version, command.expect)?;
+#[group::handler]
+fn waive_fees(turn: &mut Turn<'_>, command: &WaiveFees) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, command)?;
     let fees = reservation.unpaid_fees();
-    let now = clock::now(turn, reservation.hotel);
     // A retry, because the first reply was lost.
     if fees == 0 {
         return Ok(reservation);
@@ -380,20 +366,17 @@ pub(crate) fn waive_fees(
     Ok(save(turn, reservation, now))
 }
 
-/// For staff: a reservation with a folio, of which no payment is in progress, and the time at its hotel.
-fn find_idle(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
+/// [`frame::open`], for a reservation with a folio of which no payment is in progress.
+fn open_idle(
+    turn: &Turn<'_>,
+    command: &impl protocol::OnRecord,
 ) -> Result<(Reservation, Timestamp), Refusal> {
-    let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
-    require_version(reservation.version, expect)?;
+    let (reservation, now) = frame::open(turn, command)?;
     crate::booking::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     require_idle(&reservation)?;
-    let now = clock::now(turn, reservation.hotel);
     Ok((reservation, now))
 }
 

@@ -3,26 +3,20 @@
 use contracts::reservations::{
     CompanyRefusal, FolioLine, PaidBy, Payer, Refusal, Reservation, Routing, SetCompany, StayChange,
 };
-use contracts::scope;
 use domain::Percent;
-use group::Turn;
 
 use super::collect::require_idle;
 use super::postings::open;
-use crate::access::require_version;
 use crate::blocks::pick_up;
-use crate::booking::{author, find_with_scope, save};
+use crate::booking::{author, save};
 use crate::folio::Posting;
 use crate::state::{BLOCKS, COMPANIES};
-use crate::{Reservations, access, companies};
+use crate::{Turn, access, companies, frame};
 
-pub(crate) fn set_company(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SetCompany,
-) -> Result<Reservation, Refusal> {
-    let before = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(before.version, request.expect)?;
-    let posting = open(turn, &before)?;
+#[group::handler]
+fn set_company(turn: &mut Turn<'_>, request: &SetCompany) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
+    let posting = open(turn, &before, now)?;
     let mut after = before.clone();
     (after.billing.company, after.billing.commission) = (request.company, Percent::default());
     let mut wanted = Routing::default();
@@ -69,7 +63,7 @@ pub(crate) fn set_company(
 /// Refuses a guest's change that raises the charges of a company which lets only staff do so. Offers for a change omit these, but a
 /// guest can also change to an offer for a new booking.
 pub(in crate::booking) fn check_change(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     change: &StayChange,
     posting: Posting,

@@ -4,17 +4,12 @@ use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{FolioItem, Refusal, Reservation};
 use contracts::{role_at, scope};
 use domain::{Money, ReservationId};
-use group::Turn;
 
 use crate::booking::{author, find};
-use crate::{Reservations, access, money_log};
+use crate::{Turn, access, money_log};
 
 /// Logs it if staff has raised the amount that the guest gets back, or has written one off. That also needs a recent sign-in.
-pub(in crate::booking) fn audit(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
+pub(in crate::booking) fn audit(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
     let Some(before) = before.filter(|_| role_at(turn.caller(), after.hotel).is_some()) else { return };
     let credit = given_back(after) - given_back(before);
     let new = after.folio.lines.iter().skip(before.folio.lines.len());
@@ -31,7 +26,7 @@ pub(in crate::booking) fn audit(
 
 /// Logs a debt of guests that has gone without money: to a company, or with its charges, as in a no-show or an early departure. That is
 /// daily work, and so needs no recent sign-in.
-fn note_cleared_debt(turn: &mut Turn<'_, Reservations>, before: &Reservation, after: &Reservation) {
+fn note_cleared_debt(turn: &mut Turn<'_>, before: &Reservation, after: &Reservation) {
     let fall = |of: fn(&Reservation) -> i64| of(before) - of(after);
     let cleared = fall(|one| one.folio.sum_of_guests(|_| true).max(0));
     let billed =
@@ -44,24 +39,19 @@ fn note_cleared_debt(turn: &mut Turn<'_, Reservations>, before: &Reservation, af
 }
 
 /// Logs the discount before a refund if [`audit`] has not, for example because the guest still owes a part of the stay.
-pub(super) fn audit_goodwill(
-    turn: &mut Turn<'_, Reservations>,
-    before: &Reservation,
-    after: &Reservation,
-    discount: i64,
-) {
+pub(super) fn audit_goodwill(turn: &mut Turn<'_>, before: &Reservation, after: &Reservation, discount: i64) {
     if role_at(turn.caller(), after.hotel).is_none() || given_back(after) <= given_back(before) {
         log(turn, after, SecurityKind::CreditGranted, discount);
     }
 }
 
-fn log(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, kind: SecurityKind, amount: i64) {
+fn log(turn: &mut Turn<'_>, reservation: &Reservation, kind: SecurityKind, amount: i64) {
     let amount = Money::new(amount, reservation.currency);
     money_log::audit(turn, kind, reservation.hotel, Some(reservation.id), amount);
 }
 
 /// The new address gets the guest's link, with which the booking can be cancelled and refunded.
-pub(in crate::booking) fn audit_new_address(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+pub(in crate::booking) fn audit_new_address(turn: &mut Turn<'_>, reservation: &Reservation) {
     if reservation.was_paid() && role_at(turn.caller(), reservation.hotel).is_some() {
         let entry = RecordSecurityEntry::new(SecurityKind::GuestEmailChanged, turn.caller(), turn.now());
         let (hotel, booking) = (Some(reservation.hotel), Some(reservation.id));
@@ -71,11 +61,11 @@ pub(in crate::booking) fn audit_new_address(turn: &mut Turn<'_, Reservations>, r
 
 /// Runs an action of the desk on a reservation, and refuses it if it gives money back and the caller may not refund.
 pub(crate) fn within_rights<T>(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     id: ReservationId,
-    act: impl FnOnce(&mut Turn<'_, Reservations>) -> Result<T, Refusal>,
+    act: impl FnOnce(&mut Turn<'_>) -> Result<T, Refusal>,
 ) -> Result<T, Refusal> {
-    let at_desk = |turn: &Turn<'_, Reservations>| {
+    let at_desk = |turn: &Turn<'_>| {
         let names_hotels = !turn.caller().resources.is_empty();
         names_hotels
             .then(|| find(turn, id))

@@ -6,17 +6,16 @@ use contracts::reservations::{
     CashRefusal, ExternalAmount, InvalidField, PostedLine, Refusal, Reservation, TimelineEvent,
 };
 use domain::{Hotel, Money};
-use group::Turn;
 
 use crate::booking::{author, record, save};
 use crate::folio::{Posting, portal};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::money_log::{audit, portal_amounts};
-use crate::{Reservations, companies};
+use crate::{Turn, companies};
 
 /// Sets an amount. Nothing is refunded or collected automatically because of it.
 pub(super) fn correct(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     mut reservation: Reservation,
     (kind, amount): (ExternalAmount, i64),

@@ -9,23 +9,20 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{Money, PaymentId};
-use group::Turn;
 
 use super::cash;
 use super::discounts::named_lines;
 use super::postings::{checked_reason, open_for_corrections, sign};
-use crate::booking::{find, find_with_scope};
+use crate::booking::find;
 use crate::books::cash_book::by_hand;
 use crate::folio::Posting;
 use crate::folio::discounts::{left, rank};
 use crate::folio::remainders::NAMED;
 use crate::state::RESERVATIONS;
-use crate::{Reservations, access};
+use crate::{Turn, access, frame};
 
-pub(crate) fn prepare_refund(
-    turn: &mut Turn<'_, Reservations>,
-    request: &PrepareRefund,
-) -> Result<PreparedRefund, Refusal> {
+#[group::handler]
+fn prepare_refund(turn: &mut Turn<'_>, request: &PrepareRefund) -> Result<PreparedRefund, Refusal> {
     let mut reservation = find(turn, request.reservation).ok_or(Refusal::NoSuchReservation)?;
     if !turn.caller().has_scope(scope::CLUSTER_MANAGE) {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
@@ -74,7 +71,8 @@ pub(crate) fn prepare_refund(
             Ok(PreparedRefund { amount, discount: None })
         }
         Some(BeyondCredit::Discount) => {
-            let posting = open_for_corrections(turn, &reservation)?;
+            let posting =
+                open_for_corrections(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
             let reason = checked_reason(request.reason.as_deref())?;
             let since = reservation.folio.lines.len();
             lower(posting, &mut reservation, payment.payer, beyond, &named)
@@ -87,18 +85,15 @@ pub(crate) fn prepare_refund(
     }
 }
 
-pub(crate) fn explain_refund(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ExplainRefund,
-) -> Result<Reservation, Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::REFUNDS_WRITE)?;
-    access::require_version(reservation.version, request.expect)?;
+#[group::handler]
+fn explain_refund(turn: &mut Turn<'_>, request: &ExplainRefund) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, request)?;
     let payment = payment_of(&reservation, request.payment)?;
     // A retry, because the first reply was lost.
     if payment.unexplained == 0 {
         return Ok(reservation);
     }
-    let posting = open_for_corrections(turn, &reservation)?;
+    let posting = open_for_corrections(turn, &reservation, now)?;
     let reason = checked_reason(request.reason.as_deref())?;
     let since = reservation.folio.lines.len();
     if request.beyond_credit == BeyondCredit::Discount {

@@ -4,10 +4,9 @@ use contracts::events::{LoggedCharge, RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{FolioItem, Mandate, Payer, Reservation};
 use contracts::scope;
 use domain::{Money, PaymentId};
-use group::Turn;
 use protocol::Principal;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::HOTELS;
 
 /// The guest agrees to the reservation as it is now.
@@ -30,7 +29,7 @@ pub(in crate::booking) fn agree(reservation: &mut Reservation) {
 }
 
 /// The stay has changed. The guest has agreed to that, unless staff has made the change. Only a guest's change waits for a payment.
-pub(in crate::booking) fn stay_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+pub(in crate::booking) fn stay_changed(turn: &Turn<'_>, reservation: &mut Reservation) {
     let Some(mandate) = &reservation.dues.mandate else { return };
     if is_by_owner(turn, reservation) || !(is_by_staff(turn, reservation) || mandate.is_link_redirected) {
         agree(reservation);
@@ -38,7 +37,7 @@ pub(in crate::booking) fn stay_changed(turn: &Turn<'_, Reservations>, reservatio
 }
 
 /// The secret link goes to another address.
-pub(in crate::booking) fn address_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+pub(in crate::booking) fn address_changed(turn: &Turn<'_>, reservation: &mut Reservation) {
     let is_redirected = !is_by_owner(turn, reservation);
     if is_redirected && !reservation.was_confirmed() {
         // The guest may still enter a card. Without one, a mandate allows no charge.
@@ -50,13 +49,13 @@ pub(in crate::booking) fn address_changed(turn: &Turn<'_, Reservations>, reserva
 }
 
 /// [`Reservation::chargeable`].
-pub(super) fn chargeable(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> i64 {
+pub(super) fn chargeable(turn: &Turn<'_>, reservation: &Reservation) -> i64 {
     turn.get(&HOTELS, &reservation.hotel).map_or(0, |row| reservation.chargeable(&row.hotel))
 }
 
 /// The card is charged an amount of at most [`chargeable`].
 pub(in crate::booking) fn ordered(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     payment: PaymentId,
     amount: i64,
@@ -69,10 +68,7 @@ pub(in crate::booking) fn ordered(
 }
 
 /// The payment that has saved the card, if the caller may pay the pending change with it.
-pub(in crate::booking) fn card_for_change(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-) -> Option<PaymentId> {
+pub(in crate::booking) fn card_for_change(turn: &Turn<'_>, reservation: &Reservation) -> Option<PaymentId> {
     let card = reservation.card_for_change(is_by_owner(turn, reservation))?;
     let is_guest =
         crate::access::has_guest_rights(turn.caller(), reservation) && !is_by_staff(turn, reservation);
@@ -81,7 +77,7 @@ pub(in crate::booking) fn card_for_change(
 
 /// Enters a charge of the saved card into the security log.
 pub(in crate::booking) fn log_charge(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &Reservation,
     payment: PaymentId,
     amount: i64,
@@ -114,11 +110,11 @@ pub(in crate::booking) fn settle(reservation: &mut Reservation, payment: Payment
     }
 }
 
-fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+fn is_by_owner(turn: &Turn<'_>, reservation: &Reservation) -> bool {
     reservation.booker.owner.is(turn.caller().effective_subject())
 }
 
-fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+fn is_by_staff(turn: &Turn<'_>, reservation: &Reservation) -> bool {
     let may = |scope| contracts::staff_may(turn.caller(), reservation.hotel, scope);
     may(scope::BILLING_WRITE) || may(scope::DESK_WRITE)
 }

@@ -6,7 +6,7 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{Date, Hotel, HotelId, RoomId};
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
 use super::collect::require_idle;
@@ -16,14 +16,10 @@ use crate::rooms::assignment::stays_in;
 use crate::rooms::queries::PAST_DAYS;
 use crate::rooms::segments::{self, Row};
 use crate::state::{HOTELS, RESERVATIONS, ROOMS};
-use crate::{Reservations, access, folio, rooms};
+use crate::{Turn, folio, rooms};
 
-pub(crate) fn get(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetMinibar,
-) -> Result<Vec<MinibarStay>, Refusal> {
-    access::require(caller, request.hotel, scope::ROOMS_WRITE)?;
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetMinibar) -> Result<Vec<MinibarStay>, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     let room = view.get(&ROOMS, &(hotel.id, request.room)).ok_or(Refusal::NoSuchRoom)?;
     let today = business_date(view, &hotel);
@@ -36,9 +32,10 @@ pub(crate) fn get(
     Ok(rows.into_iter().filter(|row| is_chargeable(row, today)).filter_map(shown).collect())
 }
 
-pub(crate) fn post(turn: &mut Turn<'_, Reservations>, request: &PostMinibar) -> Result<(), Refusal> {
+#[group::handler]
+fn post(turn: &mut Turn<'_>, request: &PostMinibar) -> Result<(), Refusal> {
     let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation)?;
+    let posting = open(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
     let since = reservation.folio.lines.len();
     for &(id, quantity) in &request.articles {
         let listed =
@@ -59,9 +56,10 @@ pub(crate) fn post(turn: &mut Turn<'_, Reservations>, request: &PostMinibar) -> 
     Ok(())
 }
 
-pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoMinibar) -> Result<(), Refusal> {
+#[group::handler]
+fn undo(turn: &mut Turn<'_>, request: &UndoMinibar) -> Result<(), Refusal> {
     let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation)?;
+    let posting = open(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
     let lines = lines_on(posting.today, &hotel, &reservation, stay, turn.caller());
     if !lines.iter().any(|line| line.number == request.line && line.can_undo) {
         return Err(Refusal::NotReversible);
@@ -76,7 +74,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoMinibar) -> 
 
 /// The hotel, and the reservation and number of the stay that has had a room since `first_night`.
 fn find(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     room: RoomId,
     first_night: Date,

@@ -3,17 +3,16 @@
 use contracts::payments::{BeginPayment, NotPayable, Payable, Tender};
 use contracts::reservations::{Payer, Reservation, TimelineEvent};
 use domain::{Money, PaymentId};
-use group::Turn;
 use protocol::Timestamp;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::record;
 use crate::folio::receipt;
 use crate::state::{CARD_GENERATIONS, HOTELS};
 
 /// The subject of a new payment, if `amount` is due.
 pub(in crate::booking) fn payable(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     amount: Option<Money>,
     payer: Option<Payer>,
@@ -29,7 +28,7 @@ pub(in crate::booking) fn payable(
 
 /// Opens a payment of a reservation that has no open one. The caller saves the reservation.
 pub(in crate::booking) fn open(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     payable: Payable,
     payer: Option<Payer>,

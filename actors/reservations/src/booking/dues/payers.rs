@@ -6,23 +6,18 @@ use contracts::reservations::{
     FolioItem, FolioLine, InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation,
     SetRouting, SplitLine,
 };
-use contracts::scope;
-use domain::ReservationId;
-use group::Turn;
 
 use super::collect::require_idle;
 use super::postings::open;
-use crate::Reservations;
-use crate::access::require_version;
-use crate::booking::{author, find_with_scope, save};
+use crate::booking::{author, save};
 use crate::folio::Posting;
 use crate::state::COMPANIES;
+use crate::{Turn, frame};
 
-pub(crate) fn move_lines(
-    turn: &mut Turn<'_, Reservations>,
-    request: &MoveLines,
-) -> Result<Reservation, Refusal> {
-    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn move_lines(turn: &mut Turn<'_>, request: &MoveLines) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
+    let posting = open(turn, &before, now)?;
     require_known(turn, &before, request.payer)?;
     let charges = before.folio.standing().filter(|(_, line)| line.item.is_charge());
     let (charges, mut chosen): (BTreeSet<_>, BTreeSet<u32>) =
@@ -55,11 +50,10 @@ pub(crate) fn move_lines(
     finish(turn, &before, after, posting)
 }
 
-pub(crate) fn split_line(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SplitLine,
-) -> Result<Reservation, Refusal> {
-    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn split_line(turn: &mut Turn<'_>, request: &SplitLine) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
+    let posting = open(turn, &before, now)?;
     let number = before.folio.latest_copy(request.line);
     let line = before.folio.line(number).ok_or(Refusal::NoSuchLine)?;
     let payer = request.payer.unwrap_or(line.payer);
@@ -90,11 +84,10 @@ pub(crate) fn split_line(
     finish(turn, &before, after, posting)
 }
 
-pub(crate) fn set_routing(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SetRouting,
-) -> Result<Reservation, Refusal> {
-    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn set_routing(turn: &mut Turn<'_>, request: &SetRouting) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
+    let posting = open(turn, &before, now)?;
     for paid_by in [request.routing.rooms, request.routing.others] {
         if let PaidBy::Company(company) = paid_by {
             require_known(turn, &before, Payer::Company(company))?;
@@ -109,11 +102,7 @@ pub(crate) fn set_routing(
 }
 
 /// Refuses the guest of a stay that the reservation has never had, and a company of another hotel.
-pub(super) fn require_known(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    payer: Payer,
-) -> Result<(), Refusal> {
+pub(super) fn require_known(turn: &Turn<'_>, reservation: &Reservation, payer: Payer) -> Result<(), Refusal> {
     let is_known = match payer {
         Payer::Booker => true,
         Payer::Guest(_) => reservation.stay_of_payer(payer).is_some(),
@@ -122,20 +111,9 @@ pub(super) fn require_known(
     is_known.then_some(()).ok_or(Refusal::Invalid(InvalidField::UnknownPayer))
 }
 
-fn find_open(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
-) -> Result<(Reservation, Posting), Refusal> {
-    let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
-    require_version(reservation.version, expect)?;
-    let posting = open(turn, &reservation)?;
-    Ok((reservation, posting))
-}
-
 /// Saves a folio that has changed, with the caller as the author of its moves and splits.
 fn finish(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: &Reservation,
     mut after: Reservation,
     posting: Posting,

@@ -8,31 +8,32 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::text::is_blank;
-use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Money, Percent, ReservationId};
-use group::{Turn, View};
+use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Money, Percent};
+use group::View;
 use protocol::Principal;
 
 use super::collect::require_idle;
 use super::discounts;
 use super::payers::require_known;
 use crate::booking::agreed_price::is_given_away;
-use crate::booking::{author, find_with_scope, require_guest, save};
+use crate::booking::{author, require_guest, save};
 use crate::folio::payment::leave_to_staff;
 use crate::folio::{self, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::{HOTELS, RESERVATIONS};
-use crate::{Reservations, access, clock, money_log};
+use crate::{Turn, access, frame, money_log};
 
 const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 });
 
-pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) -> Result<PostedLine, Refusal> {
-    let mut reservation = find(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn post_line(turn: &mut Turn<'_>, request: PostLine) -> Result<PostedLine, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     // Before all checks of the state: a repeat may come after the guest has left.
     if let Some(number) = posted_before(turn, &reservation, &request)? {
         return Ok(PostedLine { reservation, number });
     }
-    let posting = open_for_corrections(turn, &reservation)?;
+    let posting = open_for_corrections(turn, &reservation, now)?;
     let stay = stay_of(&reservation, request.stay)?;
     if let Some(payer) = request.payer {
         access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
@@ -133,12 +134,10 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     Ok(sign(turn, reservation, since, why, posting))
 }
 
-pub(crate) fn reverse_line(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReverseLine,
-) -> Result<PostedLine, Refusal> {
-    let mut reservation = find(turn, request.reservation, request.expect)?;
-    let posting = open_for_corrections(turn, &reservation)?;
+#[group::handler]
+fn reverse_line(turn: &mut Turn<'_>, request: &ReverseLine) -> Result<PostedLine, Refusal> {
+    let (mut reservation, now) = frame::open(turn, request)?;
+    let posting = open_for_corrections(turn, &reservation, now)?;
     let reason = checked_reason(request.reason.as_deref())?;
     let folio = &reservation.folio;
     let since = reservation.folio.lines.len();
@@ -187,11 +186,8 @@ pub(crate) fn reverse_line(
     Ok(sign(turn, reservation, since, reason, posting))
 }
 
-pub(crate) fn get_line(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetFolioLine,
-) -> Result<ListedLine, Refusal> {
+#[group::handler]
+fn get_line(view: &View<'_>, caller: &Principal, request: &GetFolioLine) -> Result<ListedLine, Refusal> {
     let may = |found: &Reservation, scope| contracts::staff_may(caller, found.hotel, scope);
     let found = view.get(&RESERVATIONS, &request.reservation).filter(|found| may(found, scope::FOLIO_WRITE));
     let found = found.ok_or(Refusal::NoSuchReservation)?;
@@ -203,36 +199,26 @@ pub(crate) fn get_line(
     Ok(ListedLine { reservation: found.id, number: request.line, line, currency: found.currency, invoice })
 }
 
-fn find(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
-) -> Result<Reservation, Refusal> {
-    let reservation = find_with_scope(turn, id, scope::FOLIO_WRITE)?;
-    if expect.is_some_and(|version| version != reservation.version) {
-        return Err(Refusal::Changed);
-    }
-    Ok(reservation)
-}
-
 /// Refuses a reservation whose folio takes no further lines.
 pub(in crate::booking) fn open(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
+    now: protocol::Timestamp,
 ) -> Result<Posting, Refusal> {
     require_guest(reservation)?;
-    open_for_corrections(turn, reservation)
+    open_for_corrections(turn, reservation, now)
 }
 
 /// [`open`] for the lines that settle a balance. They need no text, and so are possible after an erasure.
 pub(super) fn open_for_corrections(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
+    now: protocol::Timestamp,
 ) -> Result<Posting, Refusal> {
     if !reservation.was_confirmed() && reservation.folio.lines.is_empty() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
-    Ok(Posting::at(turn, reservation, clock::now(turn, reservation.hotel)))
+    Ok(Posting::at(turn, reservation, now))
 }
 
 /// The stay that a request names, or else the only one.
@@ -254,11 +240,7 @@ fn is_in_house(reservation: &Reservation, number: Option<u16>) -> bool {
 
 /// A till does not see the booking, and so cannot tell whether its guests are there. The desk posts flowers before the arrival, and
 /// the minibar after the departure.
-fn require_chargeable(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    stay: Option<u16>,
-) -> Result<(), Refusal> {
+fn require_chargeable(turn: &Turn<'_>, reservation: &Reservation, stay: Option<u16>) -> Result<(), Refusal> {
     let status = reservation.status();
     let own = stay.and_then(|stay| reservation.stay(stay)).map(|stay| stay.state.status());
     let takes_place = status != Status::Held && status.takes_rooms() && own != Some(StayStatus::NoShow);
@@ -272,7 +254,7 @@ fn require_chargeable(
 
 /// The number of the line that the caller has posted with the request's reference, even if it is reversed by now.
 fn posted_before(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     request: &PostLine,
 ) -> Result<Option<u32>, Refusal> {
@@ -343,7 +325,7 @@ pub(in crate::booking) fn checked_reason(reason: Option<&str>) -> Result<Option<
 /// Saves a reservation with the caller and the reason on the lines after the first `since`. A discount that is replaced keeps its own,
 /// and so does a payment whose share has moved. An erased reservation takes no text.
 pub(super) fn sign(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut reservation: Reservation,
     since: usize,
     reason: Option<String>,

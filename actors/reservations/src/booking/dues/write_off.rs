@@ -3,23 +3,16 @@
 use contracts::reservations::{
     InvalidField, Payer, PostedLine, Refusal, Reservation, WriteOff, WriteOffKind,
 };
-use contracts::scope;
-use group::Turn;
 
 use super::collect::require_idle;
 use super::payers::require_known;
 use super::postings::{checked_reason, open_for_corrections, sign};
-use crate::Reservations;
-use crate::access::require_version;
-use crate::booking::find_with_scope;
+use crate::{Turn, frame};
 
-pub(crate) fn write_off(
-    turn: &mut Turn<'_, Reservations>,
-    request: &WriteOff,
-) -> Result<PostedLine, Refusal> {
-    let mut reservation = find_with_scope(turn, request.reservation, scope::REFUNDS_WRITE)?;
-    require_version(reservation.version, request.expect)?;
-    let posting = open_for_corrections(turn, &reservation)?;
+#[group::handler]
+fn write_off(turn: &mut Turn<'_>, request: &WriteOff) -> Result<PostedLine, Refusal> {
+    let (mut reservation, now) = frame::open(turn, request)?;
+    let posting = open_for_corrections(turn, &reservation, now)?;
     let reason = checked_reason(request.reason.as_deref())?;
     let payer = request.payer.unwrap_or_else(|| default_payer(&reservation));
     if payer.company().is_some() {

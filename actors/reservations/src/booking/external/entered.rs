@@ -9,24 +9,19 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::text::is_blank;
 use domain::{Hotel, Money};
-use group::Turn;
 
 use super::Recorder;
 use super::channel::base;
-use crate::access::require_version;
-use crate::booking::{find, find_with_scope, record, require_guest, save};
+use crate::booking::{find, record, require_guest, save};
 use crate::folio::Posting;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, companies, money_log};
+use crate::{Turn, access, companies, frame, money_log};
 
-pub(crate) fn set_portal(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SetPortal,
-) -> Result<Reservation, Refusal> {
-    let before = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(before.version, request.expect)?;
+#[group::handler]
+fn set_portal(turn: &mut Turn<'_>, request: &SetPortal) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
     require_guest(&before)?;
     if !before.was_confirmed() {
         return Err(Refusal::WrongStatus { status: before.status() });
@@ -49,7 +44,6 @@ pub(crate) fn set_portal(
         None => access::require(turn.caller(), hotel.id, scope::REFUNDS_WRITE)?,
     }
     // No writes above this line, no refusals below it.
-    let now = clock::now(turn, hotel.id);
     let posting = Posting::at(turn, &before, now);
     match &request.portal {
         Some(entry) => enter(turn, &hotel, &mut reservation, entry, posting),
@@ -69,7 +63,7 @@ pub(crate) fn set_portal(
 /// Checks an entry for its `own` reservation, or for a new one. `covered` is the most that the portal can collect, and `price` is
 /// the highest commission.
 pub(in crate::booking) fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: &Hotel,
     entry: &PortalEntry,
     own: Option<&Reservation>,
@@ -124,7 +118,7 @@ pub(in crate::booking) fn source(entry: &PortalEntry) -> Source {
 
 /// Saves a new booking that was confirmed as the portal's. Like a message, it can overbook the hotel.
 pub(in crate::booking) fn save_new(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     mut reservation: Reservation,
     entry: &PortalEntry,
@@ -145,7 +139,7 @@ fn mark_stays(reservation: &mut Reservation) {
 
 /// Makes a reservation that was confirmed the portal's. The caller saves it.
 fn enter(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     reservation: &mut Reservation,
     entry: &PortalEntry,

@@ -15,10 +15,10 @@ use contracts::reservations::{
 use domain::search_words::sort_key;
 use domain::text::is_space;
 use domain::{Date, HotelId, ReservationId, RoomTypeId};
-use group::{Turn, View};
+use group::View;
 use protocol::codec;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::BY_LIKENESS;
 use crate::state::RESERVATIONS;
 
@@ -130,16 +130,12 @@ impl<'a> Profile<'a> {
     }
 
     /// [`Self::in_view`], in a turn.
-    pub(super) fn in_turn(
-        &self,
-        turn: &Turn<'_, Reservations>,
-        hotel: HotelId,
-    ) -> Vec<(Likeness, Reservation)> {
+    pub(super) fn in_turn(&self, turn: &Turn<'_>, hotel: HotelId) -> Vec<(Likeness, Reservation)> {
         self.read(turn, hotel, self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import)))
     }
 
     /// The first with [`Likeness::Number`]. It reads no others, so that a large import stays fast.
-    pub(super) fn by_number(&self, turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<Reservation> {
+    pub(super) fn by_number(&self, turn: &Turn<'_>, hotel: HotelId) -> Option<Reservation> {
         let (likeness, found) =
             self.read(turn, hotel, self.number_keys(!self.is_import)).into_iter().next()?;
         (likeness == Likeness::Number).then_some(found)
@@ -147,7 +143,7 @@ impl<'a> Profile<'a> {
 
     fn read(
         &self,
-        turn: &Turn<'_, Reservations>,
+        turn: &Turn<'_>,
         hotel: HotelId,
         keys: impl Iterator<Item = u64>,
     ) -> Vec<(Likeness, Reservation)> {

@@ -13,14 +13,14 @@ pub(crate) mod transferred;
 use contracts::channels::{ChannelPayment, booking_key};
 use contracts::reservations::{
     BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
-    Hold, InvalidField, InvoicedBy, Owner, PortalMoney, PortalRecord, RECORDED_MAX, ROOM_NUMBER_CHARS_MAX,
-    RecordOutcome, RecordReservations, Recorded, Refusal, Reservation, Settlement, Source, State, Status,
-    StayState, TimelineEntry, TimelineEvent,
+    Hold, InvalidField, InvoicedBy, Owner, PortalMoney, PortalRecord, PreviewRecording, RECORDED_MAX,
+    ROOM_NUMBER_CHARS_MAX, RecordOutcome, RecordReservations, Recorded, Refusal, Reservation, Settlement,
+    Source, State, Status, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
-use group::{Turn, View};
+use group::View;
 use protocol::Principal;
 
 use self::matching::{Likeness, Profile};
@@ -33,21 +33,16 @@ use crate::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::inventory::room_nights::{self, Rooms};
 use crate::room_state::ROOM_NUMBERS;
 use crate::state::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
-use crate::{Effect, Occasion, Recipient, Reservations, access, clock, companies, hotel, zone};
+use crate::{Effect, Occasion, Recipient, Turn, access, clock, companies, hotel, zone};
 
-pub(crate) fn record_reservations(
-    turn: &mut Turn<'_, Reservations>,
-    request: RecordReservations,
-) -> Result<Vec<Recorded>, Refusal> {
+#[group::handler]
+fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
     check(turn.caller(), &request)?;
     record_all(turn, request)
 }
 
 /// Records reservations without checking the caller's rights.
-pub(crate) fn record_all(
-    turn: &mut Turn<'_, Reservations>,
-    request: RecordReservations,
-) -> Result<Vec<Recorded>, Refusal> {
+pub(crate) fn record_all(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
     let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let zone = zone::in_turn(turn, &hotel.time_zone);
     let now = clock::now(turn, hotel.id);
@@ -70,10 +65,11 @@ pub(crate) fn record_all(
         .collect())
 }
 
-pub(crate) fn preview(
+#[group::handler]
+fn preview(
     view: &View<'_>,
     caller: &Principal,
-    request: &RecordReservations,
+    PreviewRecording { record: request, .. }: &PreviewRecording,
 ) -> Result<Vec<Result<RecordOutcome, InvalidField>>, Refusal> {
     check(caller, request)?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
@@ -180,7 +176,7 @@ struct Recorder<'a> {
 }
 
 impl<'a> Recorder<'a> {
-    fn new(turn: &Turn<'_, Reservations>, hotel: &'a Hotel) -> Self {
+    fn new(turn: &Turn<'_>, hotel: &'a Hotel) -> Self {
         let zone = zone::in_turn(turn, &hotel.time_zone);
         let now = clock::now(turn, hotel.id);
         let posting =
@@ -188,12 +184,7 @@ impl<'a> Recorder<'a> {
         Self { hotel, posting, server_date: hotel.times.business_date(&zone, turn.now()) }
     }
 
-    fn record(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        external: &ExternalReservation,
-        priced: &Priced,
-    ) -> Recorded {
+    fn record(&self, turn: &mut Turn<'_>, external: &ExternalReservation, priced: &Priced) -> Recorded {
         let own = || Some(turn.scan(&BY_NUMBER, &own_number(&external.source)?, 1).first()?.0.1);
         let known = keys(self.hotel.id, &external.source)
             .find_map(|key| turn.get(&BY_EXTERNAL_ID, &key))
@@ -257,7 +248,7 @@ impl<'a> Recorder<'a> {
     }
 
     /// Saves a reservation that has taken its rooms, and returns it with its overbooked nights.
-    fn save(&self, turn: &mut Turn<'_, Reservations>, reservation: Reservation) -> (Reservation, Vec<Date>) {
+    fn save(&self, turn: &mut Turn<'_>, reservation: Reservation) -> (Reservation, Vec<Date>) {
         companies::edit::add_portal(turn, self.hotel, &reservation);
         // Save first: the stay may be assigned to a room that a feed has closed for it, and the two then
         // count once.
@@ -273,12 +264,7 @@ impl<'a> Recorder<'a> {
     }
 
     /// Creates a reservation and takes its rooms. The caller saves it.
-    fn create(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        external: &ExternalReservation,
-        priced: &Priced,
-    ) -> Reservation {
+    fn create(&self, turn: &mut Turn<'_>, external: &ExternalReservation, priced: &Priced) -> Reservation {
         let dates = priced.quote.stay;
         let details = &external.details;
         let now = self.posting.now;

@@ -5,9 +5,8 @@ use contracts::channels::booking_key;
 use contracts::reservations::{Reservation, Source, Status};
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, RoomTypeId, StayDates};
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::BY_EXTERNAL_ID;
 
 /// A portal's single-room booking whose number is not stored yet.
@@ -22,12 +21,7 @@ fn ids(check_in: Date) -> impl Iterator<Item = String> {
     (1..u32::MAX).map(move |nth| format!("{}{check_in}-{nth}", Source::PROVISIONAL_PREFIX))
 }
 
-pub(crate) fn next_id(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    channel: &str,
-    check_in: Date,
-) -> String {
+pub(crate) fn next_id(turn: &Turn<'_>, hotel: HotelId, channel: &str, check_in: Date) -> String {
     let is_free = |id: &String| !turn.has(&BY_EXTERNAL_ID, &(hotel, booking_key(channel, id)));
     ids(check_in).find(is_free).expect("a day has fewer arrivals")
 }

@@ -2,7 +2,6 @@
 
 use contracts::reservations::{InvalidField, TransferredReservation};
 use domain::Date;
-use group::Turn;
 
 use crate::booking::dues::collect;
 use crate::booking::register;
@@ -13,11 +12,11 @@ use crate::events::versions;
 use crate::hotel::limits::QUANTITY_MAX;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::state::Timer;
-use crate::{Reservations, guests, zone};
+use crate::{Turn, guests, zone};
 
 /// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
 pub(crate) fn insert(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     moved: TransferredReservation,
     server_date: Date,
 ) -> Result<(), InvalidField> {

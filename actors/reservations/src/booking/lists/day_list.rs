@@ -23,21 +23,14 @@ use crate::{access, clock, zone};
 /// A reservation, and the number of one of its stays.
 pub(crate) type StayId = (ReservationId, u16);
 
-pub(crate) fn get_day_list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetDayList,
-) -> Result<Vec<ListedStay>, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn get_day_list(view: &View<'_>, request: &GetDayList) -> Result<Vec<ListedStay>, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     Ok(Reader::new(view, &hotel).list(request.date, request.list))
 }
 
-pub(crate) fn list_stays(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListStays,
-) -> Result<FoundStays, Refusal> {
+#[group::handler]
+fn list_stays(view: &View<'_>, caller: &Principal, request: &ListStays) -> Result<FoundStays, Refusal> {
     let ListStays { status, date, .. } = *request;
     let is_desk = staff_may(caller, request.hotel, scope::RESERVATIONS_READ);
     let is_in_house = status == StayStatus::InHouse;
@@ -76,12 +69,8 @@ pub(crate) fn list_stays(
     })
 }
 
-pub(crate) fn list_payment_requests(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListPaymentRequests,
-) -> Result<ReservationPage, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn list_payment_requests(view: &View<'_>, request: &ListPaymentRequests) -> Result<ReservationPage, Refusal> {
     let prefix = (hotel(view, request.hotel)?.hotel.id,);
     let found =
         view.scan(&PAYMENT_REQUESTED, &prefix).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));

@@ -1,13 +1,10 @@
 //! Open options and unpaid deposits by their deadlines: [`DEADLINES`].
 
 use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, Reservation, ReservationPage};
-use contracts::scope;
 use domain::{Date, HotelId, ReservationId};
 use group::View;
-use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::access;
 use crate::booking::queries::reservation;
 use crate::hotel::queries::{business_date, hotel};
 use crate::indexes::DEADLINES;
@@ -15,12 +12,8 @@ use crate::indexes::DEADLINES;
 /// The maximum number of open options that the tape chart and the search read, earliest deadline first.
 const OPTIONS_MAX: usize = 500;
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListDeadlines,
-) -> Result<ReservationPage, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ListDeadlines) -> Result<ReservationPage, Refusal> {
     let today = business_date(view, &hotel(view, request.hotel)?.hotel);
     let prefix = (request.hotel, request.deadline as u8);
     let limit = request.limit.clamp(1, 100) as usize;

@@ -16,7 +16,8 @@ use crate::hotel::queries::hotel;
 use crate::indexes::BOOKING_LIST;
 use crate::{access, zone};
 
-pub(crate) fn list(
+#[group::handler]
+fn list(
     view: &View<'_>,
     caller: &Principal,
     request: &ListHotelReservations,

@@ -3,23 +3,17 @@
 use contracts::reservations::{
     FolioLine, FolioLinePage, LinePosition, ListFolioLines, ListedLine, Refusal, Reservation,
 };
-use contracts::scope;
 use domain::{Date, ReservationId};
 use group::View;
-use protocol::{Principal, Timestamp};
+use protocol::Timestamp;
 
 use super::pages::changed_after;
-use crate::access;
 use crate::indexes::FOLIO_DATES;
 use crate::state::RESERVATIONS;
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListFolioLines,
-) -> Result<FolioLinePage, Refusal> {
+#[group::handler]
+fn list(view: &View<'_>, request: &ListFolioLines) -> Result<FolioLinePage, Refusal> {
     let ListFolioLines { hotel, filter, after, .. } = *request;
-    access::require(caller, hotel, scope::INVOICES_READ)?;
     // The last folio of the previous page may have more lines.
     let start = after.map(|after| (after.rank, ReservationId(after.reservation.0.saturating_sub(1))));
     let prefix = (hotel,);

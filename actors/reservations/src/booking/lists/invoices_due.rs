@@ -1,18 +1,13 @@
 //! Queues reservations for their automatic invoices and credit notes.
 
 use contracts::reservations::Reservation;
-use group::Turn;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::books::Books;
 use crate::state::{INVOICES_DUE, Timer};
 
 /// Queues a reservation that is written, if its next document has changed.
-pub(in crate::booking) fn update(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
+pub(in crate::booking) fn update(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
     let hotel = after.hotel;
     let id = after.id;
     let old = before.and_then(Reservation::next_invoice_day);

@@ -43,11 +43,8 @@ type Row = (HotelId, u8, String, GuestId);
 /// prefix of another.
 struct Word(Vec<Term>);
 
-pub(crate) fn list_guests(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListGuests,
-) -> Result<GuestPage, Refusal> {
+#[group::handler]
+fn list_guests(view: &View<'_>, caller: &Principal, request: &ListGuests) -> Result<GuestPage, Refusal> {
     let own = request.hotel;
     let text = request.text.trim();
     access::require(caller, own, scope::RESERVATIONS_READ)?;

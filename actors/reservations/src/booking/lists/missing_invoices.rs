@@ -1,23 +1,16 @@
 //! Revenue without an invoice: [`MISSING_INVOICES`].
 
 use contracts::reservations::{ListMissingInvoices, Position, Refusal, ReservationPage};
-use contracts::scope;
 use domain::{Date, Hotel, ReservationId};
 use group::View;
-use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::access;
 use crate::booking::queries::reservation;
 use crate::hotel::queries::{business_date, hotel};
 use crate::indexes::MISSING_INVOICES;
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListMissingInvoices,
-) -> Result<ReservationPage, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ListMissingInvoices) -> Result<ReservationPage, Refusal> {
     let limit = request.limit.clamp(1, 100) as usize;
     let mut positions = overdue(view, &hotel(view, request.hotel)?.hotel, request.after, limit + 1);
     let scanned_to = (positions.len() > limit).then(|| positions[limit - 1]);

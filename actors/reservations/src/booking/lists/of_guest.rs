@@ -1,10 +1,10 @@
 //! A guest record and its reservations.
 
 use contracts::reservations::{
-    GuestRecord, ListGuestReservations, Refusal, Reservation, ReservationPage, Status,
+    GetGuest, GuestRecord, ListGuestReservations, Refusal, Reservation, ReservationPage, Status,
 };
 use contracts::scope;
-use domain::{Date, GuestId, HotelId, ReservationId};
+use domain::{Date, GuestId, ReservationId};
 use group::View;
 use protocol::Principal;
 
@@ -17,23 +17,24 @@ use crate::state::{GUESTS, MERGED_GUESTS};
 /// How many of a guest's upcoming reservations a search shows.
 const COMING_MAX: usize = 3;
 
-pub(crate) fn get_guest(
+#[group::handler]
+fn get_guest(
     view: &View<'_>,
     caller: &Principal,
-    hotel: HotelId,
-    id: GuestId,
+    GetGuest { hotel, guest: id }: GetGuest,
 ) -> Result<GuestRecord, Refusal> {
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let id = view.get(&MERGED_GUESTS, &(hotel, id)).unwrap_or(id);
     view.get(&GUESTS, &(hotel, id)).ok_or(Refusal::NoSuchGuest)
 }
 
-pub(crate) fn list(
+#[group::handler]
+fn list(
     view: &View<'_>,
     caller: &Principal,
     request: &ListGuestReservations,
 ) -> Result<ReservationPage, Refusal> {
-    let guest = get_guest(view, caller, request.hotel, request.guest)?.id;
+    let guest = get_guest(view, caller, GetGuest { hotel: request.hotel, guest: request.guest })?.id;
     let end = (guest, Date(i32::MAX), ReservationId(u128::MAX));
     let after = request.after.map_or(end, |at| (guest, check_in_of(at), at.reservation));
     let prefix = (guest,);

@@ -14,7 +14,8 @@ use crate::booking::queries::reservation;
 use crate::indexes::{BOOKING_LIST, BY_CHANGE, BY_OWNER, BY_REFERENCE, CHANGED};
 use crate::state::{self, short_hash};
 
-pub(crate) fn list_reservations(
+#[group::handler]
+fn list_reservations(
     view: &View<'_>,
     caller: &Principal,
     request: &ListReservations,

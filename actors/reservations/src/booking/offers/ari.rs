@@ -14,7 +14,8 @@ use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::state::SETTINGS;
 use crate::{access, clock, zone};
 
-pub(crate) fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari, Refusal> {
+#[group::handler]
+fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari, Refusal> {
     let GetAri { hotel, room_type, nights } = *request;
     if caller.as_service() != Some("channels") {
         access::require(caller, hotel, scope::RATES_READ)?;

@@ -21,6 +21,7 @@ use crate::inventory::booking_window::BookingWindow;
 use crate::state::{BANK, SETTINGS};
 use crate::{access, clock, zone};
 
+#[group::handler]
 pub(crate) fn get_offers(
     view: &View<'_>,
     caller: &Principal,

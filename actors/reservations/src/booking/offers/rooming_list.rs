@@ -5,24 +5,22 @@ use contracts::reservations::{
     PriceRoomingList, PricedRoomingList, Quote, ROOMING_LINES_MAX, Refusal, RoomChoice, RoomNights,
     RoomingLine,
 };
-use contracts::scope;
 use domain::{Date, Hotel, RoomType, StayDates};
 use group::View;
 use protocol::Principal;
 
 use super::block::PickUp;
-use crate::access;
 use crate::blocks::{pick_up, queries};
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::Calendar;
 
-pub(crate) fn price(
+#[group::handler]
+fn price(
     view: &View<'_>,
     caller: &Principal,
     request: PriceRoomingList,
 ) -> Result<PricedRoomingList, Refusal> {
     let PriceRoomingList { hotel, block, lines, language } = request;
-    access::require(caller, hotel, scope::DESK_WRITE)?;
     let block = queries::find(view, hotel, block)?;
     pick_up::require_open(&block, true)?;
     if lines.len() > ROOMING_LINES_MAX {

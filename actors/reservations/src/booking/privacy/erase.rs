@@ -5,18 +5,17 @@ use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
     Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, InvoiceForm, Invoiced, Owner, Payer,
-    RefundStatus, Reply, Reservation, Status, Stay, StayStatus,
+    RefundStatus, Reply, RequestVacuum, Reservation, Status, Stay, StayStatus,
 };
 use contracts::search::EraseReview;
 use domain::{Date, GuestId};
-use group::Turn;
 use protocol::{Personal, Timestamp, Urgency};
 
 use super::holds;
 use crate::booking::links::replace_link;
 use crate::booking::{find, register, save};
 use crate::state::{BLOCKS, COMPANIES, GUESTS, INVOICES, period};
-use crate::{Reservations, clock, guests};
+use crate::{Turn, clock, guests};
 
 /// How much of a reservation is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -137,7 +136,8 @@ pub(super) fn past_retention(
     (reservation.has_invoice() && kept_until.is_some_and(|until| today > until)).then_some(Extent::Everything)
 }
 
-pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGuest) {
+#[group::handler]
+fn erase_guest(turn: &mut Turn<'_>, request: &EraseGuest) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let id = reservation.id;
     let (hotel, booker) = (reservation.hotel, reservation.booker.guest_id);
@@ -205,7 +205,7 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
 }
 
 /// Erases the guest of some rooms, with their charge descriptions, messages, register entries and receipts.
-fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, guest: GuestId) {
+fn erase_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation, guest: GuestId) {
     let id = reservation.id;
     let hotel = reservation.hotel;
     let rooms = rooms_of(reservation, guest);
@@ -263,7 +263,7 @@ fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestam
 }
 
 /// Removes the recipients of a reservation's documents, and the descriptions of their incidentals.
-fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+fn anonymise_invoices(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     // A company invoice is anonymised with the first of its reservations, whose retention period counts from
     // the invoice date.
     for invoiced in &mut reservation.billing.company_invoices {
@@ -278,7 +278,7 @@ fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
 /// Anonymises the simplified invoices that have a `wanted` line. They name no buyer, so their texts need not
 /// be kept.
 fn anonymise_simplified(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     wanted: impl Fn(&FolioLine) -> bool,
 ) {
@@ -290,7 +290,7 @@ fn anonymise_simplified(
     }
 }
 
-fn anonymise_documents(turn: &mut Turn<'_, Reservations>, invoiced: &mut Invoiced) {
+fn anonymise_documents(turn: &mut Turn<'_>, invoiced: &mut Invoiced) {
     invoiced.is_anonymised = true;
     for document in invoiced.documents() {
         crate::invoice_erasure::anonymise(turn, document.id);
@@ -310,7 +310,7 @@ fn disown(reservation: &mut Reservation) {
 }
 
 /// Replaces the record in a stored reply with its current version if any of its data has been erased.
-pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
+pub(crate) fn redact(turn: &Turn<'_>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
         Reply::Posted(posted) => &mut posted.reservation,
@@ -380,4 +380,9 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         }
         *stored = present;
     }
+}
+
+#[group::handler]
+fn request_vacuum(turn: &mut Turn<'_>, _: RequestVacuum) {
+    turn.request_vacuum(protocol::Urgency::Request);
 }

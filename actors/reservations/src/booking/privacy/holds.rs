@@ -7,10 +7,9 @@
 
 use contracts::payments::HoldDeleted;
 use contracts::reservations::{Reservation, Status, TimelineEvent};
-use group::Turn;
 use protocol::Urgency;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{CARD_GENERATIONS, LOST_BOOKINGS, RESERVATIONS};
 
 /// Whether it has ended unconfirmed, and neither the books, the bank nor another system refer to it.
@@ -24,11 +23,11 @@ pub(crate) fn is_abandoned(found: &Reservation) -> bool {
 }
 
 /// A hold whose confirmation was lost stays until staff has decided about it.
-pub(super) fn may_delete(turn: &Turn<'_, Reservations>, found: &Reservation) -> bool {
+pub(super) fn may_delete(turn: &Turn<'_>, found: &Reservation) -> bool {
     is_abandoned(found) && !turn.has(&LOST_BOOKINGS, &(found.hotel, found.id))
 }
 
-pub(super) fn delete(turn: &mut Turn<'_, Reservations>, hold: &Reservation) {
+pub(super) fn delete(turn: &mut Turn<'_>, hold: &Reservation) {
     let id = hold.id;
     turn.remove(&RESERVATIONS, &id);
     for (key, _) in turn.scan(&CARD_GENERATIONS, &(id,), usize::MAX) {

@@ -22,10 +22,8 @@ use crate::{clock, zone};
 /// The number of rows of [`RETENTION`] and [`GUEST_RETENTION`] read per page.
 const PAGE: usize = 200;
 
-pub(crate) fn find_reservations(
-    view: &View<'_>,
-    request: &FindGuestReservations,
-) -> Scanned<GuestReservation> {
+#[group::handler]
+fn find_reservations(view: &View<'_>, request: &FindGuestReservations) -> Scanned<GuestReservation> {
     let FindGuestReservations { address, account, guest, after, .. } = *request;
     let record = guest.and_then(|guest| with_id(view, guest));
     let address = record.as_ref().map_or(address, own_address);
@@ -103,7 +101,8 @@ fn with_details(view: &View<'_>, reservation: Reservation, cause: ErasureCause) 
     })
 }
 
-pub(crate) fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> {
+#[group::handler]
+fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> {
     if let Some(guest) = request.guest {
         let Some(record) = with_id(view, guest) else { return Vec::new() };
         let cause = ErasureCause::Record { hotel: record.hotel, guest: record.id, address: None };
@@ -143,7 +142,8 @@ fn own_address(record: &GuestRecord) -> Option<AddressHash> {
     record.details.email.as_deref().map(AddressHash::of)
 }
 
-pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRetention {
+#[group::handler]
+fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRetention {
     let retention = request.retention;
     // Hotels with a test clock measure retention by that clock, so scan up to the latest one.
     let ahead = view.all(&TEST_CLOCKS).map(|(_, row)| row.ahead_millis).max().unwrap_or(0);

@@ -4,10 +4,9 @@
 use contracts::reservations::{Payer, PostalAddress, Registration, Reservation, Stay, StayStatus};
 use domain::text::lower_case;
 use domain::{Date, GuestId, HotelId, ReservationId};
-use group::Turn;
 use protocol::Urgency;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::state::{HOTELS, REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow, Timer};
 
 /// The number of entries that the daily pass reads per turn.
@@ -28,7 +27,7 @@ pub(super) fn takes_place(reservation: &Reservation, stay: &Stay) -> bool {
 /// Stores the entry for the stay with this number, if that stay takes place. The caller saves the
 /// reservation.
 pub(in crate::booking) fn put(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     number: u16,
     registration: Registration,
@@ -46,11 +45,7 @@ pub(in crate::booking) fn put(
 }
 
 /// Updates the dates of a reservation's entries, and removes the entries of stays that no longer take place.
-pub(in crate::booking) fn follow(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &mut Reservation,
-) {
+pub(in crate::booking) fn follow(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation) {
     let Some(before) = before else { return };
     for old in before.stays.iter().filter(|stay| stay.registered_people > 0) {
         let was = (key(before, old), before.last_day_of(old));
@@ -76,11 +71,7 @@ pub(in crate::booking) fn follow(
 
 /// Removes the entries of `rooms`, or of all rooms, after an erasure request, unless the hotel is set to keep
 /// them. The caller requests the vacuum.
-pub(in crate::booking) fn erase(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &Reservation,
-    rooms: Option<&[u16]>,
-) {
+pub(in crate::booking) fn erase(turn: &mut Turn<'_>, reservation: &Reservation, rooms: Option<&[u16]>) {
     if outlives_erasure(turn, reservation.hotel) {
         return;
     }
@@ -93,7 +84,7 @@ pub(in crate::booking) fn erase(
 
 /// Removes one person from a reservation's entries, like [`erase`]. Returns whether anything has changed.
 pub(in crate::booking) fn erase_person(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     person: GuestId,
 ) -> bool {
@@ -120,14 +111,14 @@ pub(in crate::booking) fn erase_person(
     has_changed
 }
 
-fn outlives_erasure(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+fn outlives_erasure(turn: &Turn<'_>, hotel: HotelId) -> bool {
     turn.get(&HOTELS, &hotel).is_some_and(|row| row.hotel.guest_register.outlives_erasure)
 }
 
 /// One turn of the daily pass that removes expired entries. It reads the retention period each time, so a new
 /// period applies to existing entries too. Months are counted in UTC by the server's clock, because a test
 /// clock must not remove real entries.
-pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn expire(turn: &mut Turn<'_>, hotel: HotelId) {
     let settings = turn.get(&HOTELS, &hotel).map(|row| row.hotel.guest_register).unwrap_or_default();
     let kept_from = settings.kept_from(Date(turn.now().seconds().div_euclid(DAY_SECS) as i32));
     let start = (hotel, Date(i32::MIN), ReservationId(0), 0);
@@ -159,11 +150,7 @@ fn set_count(reservation: &mut Reservation, number: u16, people: u32) {
 }
 
 /// The home address of a payer. The booker usually sleeps in the first room, but must not be mailed the address of somebody else who does.
-pub(crate) fn home_of(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    payer: Payer,
-) -> Option<PostalAddress> {
+pub(crate) fn home_of(turn: &Turn<'_>, reservation: &Reservation, payer: Payer) -> Option<PostalAddress> {
     let stay = reservation.stays.iter().find(|stay| payer.stay().is_none_or(|own| own == stay.number))?;
     let registration = turn.get(&REGISTER, &key(reservation, stay))?.registration;
     let name = lower_case(reservation.name_of_payer(payer));

@@ -11,23 +11,22 @@ use contracts::reservations::{
     StayState, TextField, TimelineEvent,
 };
 use domain::{Date, ReservationId, StayMail, TimeOfDay};
-use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::access::{self, require_version};
-use crate::booking::{find, find_visible, has_mail_text, keys, mail_guest, record_for, require_guest, save};
+use crate::booking::{find, has_mail_text, keys, mail_guest, record_for, require_guest, save};
 use crate::clock::HotelClock;
 use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
-use crate::{Occasion, Reservations, clock, zone};
+use crate::{Occasion, Turn, clock, zone};
+use crate::{access, frame};
 
 /// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
 const INVITATION_DAYS: i32 = 2;
 
-pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> Result<Reservation, Refusal> {
-    let Register { reservation: id, stay: number, mut registration, arrival, expect } = request;
-    let mut reservation = find_visible(turn, id)?;
-    require_version(reservation.version, expect)?;
+#[group::handler]
+fn register(turn: &mut Turn<'_>, request: Register) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = frame::open(turn, &request)?;
+    let Register { stay: number, mut registration, arrival, .. } = request;
     require_guest(&reservation)?;
     if reservation.state != State::Confirmed {
         return Err(Refusal::WrongStatus { status: reservation.status() });
@@ -43,7 +42,6 @@ pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> 
     let stored = turn.get(&REGISTER, &entries::key(&reservation, stay)).map(|row| row.registration);
     registration.unmask(stored.as_ref().map_or(&[], |stored| stored.people.as_slice()));
     registration.limit_to(settings);
-    let now = clock::now(turn, reservation.hotel);
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
     check(&registration, stay.guests(), today).map_err(Refusal::Invalid)?;
     if let Some((index, detail)) = registration.missing(settings, stay.check_in()).into_iter().next() {
@@ -97,7 +95,7 @@ pub(in crate::booking) fn check(
 }
 
 /// Schedules the invitation and the mail on [`keys`], unless their time has passed.
-pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation) {
     let clock = HotelClock::of(turn, reservation.hotel);
     let at = due_at(turn, reservation);
     if at > clock.now && (is_invited(reservation) || keys::is_pending(turn, reservation)) {
@@ -105,7 +103,7 @@ pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
     }
 }
 
-pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn invite(turn: &mut Turn<'_>, id: ReservationId) {
     keys::wake(turn, id);
     let Some(mut reservation) = find(turn, id).filter(is_invited) else { return };
     let now = clock::now(turn, reservation.hotel);
@@ -138,7 +136,7 @@ pub(crate) fn misses_invitation(reservation: &Reservation) -> bool {
         && reservation.updated_at >= due_in(&zone::named(&reservation.time_zone), reservation)
 }
 
-pub(super) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
+pub(super) fn due_at(turn: &Turn<'_>, reservation: &Reservation) -> Timestamp {
     due_in(&zone::in_turn(turn, &reservation.time_zone), reservation)
 }
 

@@ -15,7 +15,8 @@ use crate::booking::partner;
 use crate::inventory::calendar::check_bounds;
 use crate::state::{REGISTER, RESERVATIONS, ROOMS, RegisterKey, RegisterRow};
 
-pub(crate) fn get_registrations(
+#[group::handler]
+fn get_registrations(
     view: &View<'_>,
     caller: &Principal,
     request: &GetRegistrations,
@@ -27,7 +28,8 @@ pub(crate) fn get_registrations(
     Ok(entries)
 }
 
-pub(crate) fn get_forms(
+#[group::handler]
+fn get_forms(
     view: &View<'_>,
     caller: &Principal,
     request: &GetRegistrationForms,
@@ -45,7 +47,8 @@ fn visible(view: &View<'_>, caller: &Principal, reservation: ReservationId) -> R
     view.get(&RESERVATIONS, &reservation).filter(is_visible).ok_or(Refusal::NoSuchReservation)
 }
 
-pub(crate) fn list_register(
+#[group::handler]
+fn list_register(
     view: &View<'_>,
     caller: &Principal,
     request: &ListRegister,

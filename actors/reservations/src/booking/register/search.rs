@@ -3,12 +3,9 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{FindRegistered, FoundPerson, Refusal, RegisteredPage};
-use contracts::scope;
 use domain::{GuestId, HotelId, ReservationId, search_words};
 use group::View;
-use protocol::Principal;
 
-use crate::access;
 use crate::state::{REGISTER, REGISTERED_NAMES, REGISTERED_STAYS};
 
 /// The maximum number of index rows read per word.
@@ -18,13 +15,9 @@ const WORDS_MAX: usize = 3;
 /// After this many people were read, a page ends as soon as it has one.
 const READS_MAX: usize = 250;
 
-pub(crate) fn find(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &FindRegistered,
-) -> Result<RegisteredPage, Refusal> {
+#[group::handler]
+fn find(view: &View<'_>, request: &FindRegistered) -> Result<RegisteredPage, Refusal> {
     let hotel = request.hotel;
-    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let words = search_words::typed(&request.text);
     let has_all_words = |person: &FoundPerson| {
         let own = search_words::indexed(&person.name);

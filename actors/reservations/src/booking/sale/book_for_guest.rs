@@ -8,7 +8,6 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{Date, Hotel, Money, ReservationId, RoomId};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::hold::Restrictions;
@@ -22,12 +21,10 @@ use crate::folio::Posting;
 use crate::inventory::room_nights::{self, Rooms};
 use crate::rooms::outages::check_reason;
 use crate::state::{HOTELS, RESERVATIONS, ROOM_TYPES, ROOMS};
-use crate::{Reservations, access, clock, guests, zone};
+use crate::{Turn, access, clock, guests, zone};
 
-pub(crate) fn book_for_guest(
-    turn: &mut Turn<'_, Reservations>,
-    request: BookForGuest,
-) -> Result<Reservation, Refusal> {
+#[group::handler]
+pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Result<Reservation, Refusal> {
     let BookForGuest {
         mut quote,
         guest,
@@ -175,7 +172,7 @@ pub(crate) fn book_for_guest(
 
 /// Releases the rooms of a lost booking. A booking that needs no others gets them even if they are overbooked.
 fn take_lost_rooms(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     quote: &Quote,
     lost: ReservationId,
     today: Date,
@@ -191,7 +188,7 @@ fn take_lost_rooms(
 
 /// The entry and its hotel, if the entry is valid for a new booking.
 fn check_portal<'a>(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     quote: &Quote,
     entry: &'a PortalEntry,
 ) -> Result<(&'a PortalEntry, Hotel), Refusal> {
@@ -215,7 +212,7 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
 /// The room, if it is available for the quote's stay. A room of another type also needs availability in that
 /// type.
 fn free_room(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     quote: &Quote,
     id: RoomId,
     today: Date,
@@ -242,12 +239,7 @@ fn put_into<'a>(stays: &'a mut [Stay], room: &Room) -> Option<&'a Stay> {
 }
 
 /// Emails the payment link, or sends `payments` the payment that staff have taken.
-fn begin_payment(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    payment: DeskPayment,
-    now: Timestamp,
-) {
+fn begin_payment(turn: &mut Turn<'_>, reservation: &mut Reservation, payment: DeskPayment, now: Timestamp) {
     let totals = reservation.totals();
     match payment {
         DeskPayment::Link if reservation.was_confirmed() && totals.due_for_stay > 0 => {

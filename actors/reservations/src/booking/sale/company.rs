@@ -5,10 +5,9 @@ use contracts::reservations::{
     Refusal, Reservation, Routing,
 };
 use domain::{CompanyId, Percent};
-use group::Turn;
 
 use crate::state::COMPANIES;
-use crate::{Reservations, access, companies};
+use crate::{Turn, access, companies};
 
 /// The company terms stored on a new reservation.
 #[derive(Debug, Clone, Copy)]
@@ -21,7 +20,7 @@ pub(super) struct Agreement {
 impl Agreement {
     /// `None` for a quote without a company. A company's code unlocks its rates, but bills its account only
     /// if the company's settings allow it.
-    pub fn of(turn: &Turn<'_, Reservations>, quote: &Quote) -> Result<Option<Self>, Refusal> {
+    pub fn of(turn: &Turn<'_>, quote: &Quote) -> Result<Option<Self>, Refusal> {
         if quote.combined.iter().any(|part| (part.company, part.routing) != (quote.company, quote.routing)) {
             return Err(CompanyRefusal::MixedOffers.into());
         }
@@ -54,7 +53,7 @@ impl Agreement {
 /// Applies the company that staff have named to a quote. If the company pays for the rooms, the guest pays
 /// nothing in advance, whatever terms were chosen.
 pub(super) fn choose(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     quote: &mut Quote,
     company: Option<CompanyId>,
     payment: &mut DeskPayment,

@@ -5,25 +5,18 @@ use contracts::reservations::{
     Awaited, CardSaved, Confirm, EmailCheck, EmailCode, InvalidField, Refusal, Reservation, Status,
     TimelineEvent,
 };
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{deposit, unpaid};
-use crate::access::require_version;
-use crate::booking::{
-    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
-};
-use crate::{Occasion, Reservations, access, clock};
+use crate::booking::{cancel_open_payment, confirm, extend_hold, find, mail_guest, record, save};
+use crate::{Occasion, Turn, access, clock, frame};
 
 /// The minimum time between two mails with the same code, in seconds.
 const MAIL_INTERVAL_SECS: i64 = 60;
 
-pub(crate) fn confirm_hold(
-    turn: &mut Turn<'_, Reservations>,
-    request: &Confirm,
-) -> Result<Reservation, Refusal> {
-    let before = find_visible(turn, request.reservation)?;
-    require_version(before.version, request.expect)?;
+#[group::handler]
+fn confirm_hold(turn: &mut Turn<'_>, request: &Confirm) -> Result<Reservation, Refusal> {
+    let (before, now) = frame::open(turn, request)?;
     match before.status() {
         Status::Held => {}
         // A retry, because the first reply was lost.
@@ -31,7 +24,6 @@ pub(crate) fn confirm_hold(
         status => return Err(Refusal::WrongStatus { status }),
     }
     let mut reservation = before.clone();
-    let now = clock::now(turn, before.hotel);
     let check = &mut reservation.booker.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
     // The caller compared the account's address before this turn. If the link is still the first one, the
@@ -56,7 +48,7 @@ pub(crate) fn confirm_hold(
 /// Defers the deposit of a hold that awaits a card, if the guest chooses a bank transfer or staff confirm an
 /// option.
 fn defer_deposit(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hold: &mut Reservation,
     by_transfer: bool,
     now: Timestamp,
@@ -74,7 +66,8 @@ fn defer_deposit(
     }
 }
 
-pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) {
+#[group::handler]
+fn card_saved(turn: &mut Turn<'_>, request: CardSaved) {
     let CardSaved { reservation: id, card, ends_payment } = request;
     let Some(before) = find(turn, id) else { return };
     let mut reservation = before.clone();
@@ -98,24 +91,20 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
 
 /// Confirms a new or changed hold with a total of 0, unless a visitor must first verify their email address.
 /// The caller saves it.
-pub(in crate::booking) fn confirm_if_free(
-    turn: &mut Turn<'_, Reservations>,
-    hold: &mut Reservation,
-    now: Timestamp,
-) {
+pub(in crate::booking) fn confirm_if_free(turn: &mut Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     if hold.booked_total() == 0 && !needs_code(turn, hold) {
         advance(turn, hold, now);
     }
 }
 
-fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
+fn needs_code(turn: &Turn<'_>, hold: &Reservation) -> bool {
     hold.booker.owner.is_guest()
         && !hold.booker.email_check.is_confirmed
         && !access::is_desk(turn.caller(), hold.hotel)
 }
 
 /// Sends the email code or confirms the hold, if it awaits neither a payment nor a card.
-fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn advance(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     if !matches!(reservation.awaited(), Some(Awaited::EmailCode | Awaited::Confirmation)) {
         return;
     }
@@ -134,7 +123,7 @@ fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
     }
 }
 
-fn mail_code(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn mail_code(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     let check = &mut reservation.booker.email_check;
     let is_recent =
         check.code.is_some() && check.mailed_at.is_some_and(|at| now < at.plus_secs(MAIL_INTERVAL_SECS));

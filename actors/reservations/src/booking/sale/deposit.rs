@@ -2,11 +2,10 @@
 
 use contracts::reservations::{BankAccount, Deposit, PaymentSchedule, Reservation, TransferTerms};
 use domain::{Date, Hotel, PaymentDue, PaymentTerms, WayToPay};
-use group::Turn;
 use protocol::Timestamp;
 
 use crate::state::HOTELS;
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
 /// The details of a stay that are needed to turn payment terms into a schedule.
 #[derive(Clone, Copy)]
@@ -48,7 +47,7 @@ impl Booking<'_> {
 }
 
 /// Gives a hold's deposit a due date, so that the hold can be confirmed without a card.
-pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
+pub(in crate::booking) fn defer(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     let Some(row) = turn.get(&HOTELS, &hold.hotel) else { return };
     let today = zone::today(&zone::in_turn(turn, &hold.time_zone), now);
     let deposit =
@@ -58,11 +57,7 @@ pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reserv
 }
 
 /// Calls [`defer`] for a new or changed hold that cannot be paid by card.
-pub(in crate::booking) fn defer_if_required(
-    turn: &Turn<'_, Reservations>,
-    hold: &mut Reservation,
-    now: Timestamp,
-) {
+pub(in crate::booking) fn defer_if_required(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     if hold.terms.deposit.is_none() && hold.parts.iter().any(|part| part.payment.needs_transfer()) {
         defer(turn, hold, now);
     }

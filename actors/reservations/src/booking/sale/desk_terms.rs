@@ -5,17 +5,16 @@ use contracts::reservations::{
     DeskPayment, DeskTerms, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status, TimelineEvent,
 };
 use domain::Date;
-use group::Turn;
 use protocol::Timestamp;
 
 use super::{deposit, hold, option, unpaid};
 use crate::booking::{confirm, confirm_without_mail, lost_booking, record};
 use crate::state::{BANK, HOTELS};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// The quote with the terms that staff have chosen.
 pub(super) fn choose(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     mut quote: Quote,
     payment: DeskPayment,
     terms: &DeskTerms,
@@ -72,7 +71,7 @@ const fn is_at_hotel(payment: DeskPayment) -> bool {
 
 /// Confirms the new hold or makes it an option, unless it awaits a card. The caller saves it.
 pub(super) fn conclude(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hold: &mut Reservation,
     payment: DeskPayment,
     terms: &DeskTerms,

@@ -13,10 +13,9 @@ use contracts::reservations::{
     DismissEnquiries, ENQUIRIES_MAX, Enquiry, EnquiryRefusal, EraseEnquiry, FindEnquiries, GetEnquiry,
     ListEnquiries, Refusal, SendEnquiry, SentEnquiry, VisitorAddress, check_party, is_visitor,
 };
-use contracts::scope;
 use domain::email::mailbox;
 use domain::{EnquiryId, HotelId, StayDates, TimeOfDay};
-use group::{Turn, View};
+use group::View;
 use protocol::{Principal, Timestamp, Urgency, codec};
 
 use crate::companies::counts;
@@ -24,7 +23,7 @@ use crate::inventory::booking_window::BookingWindow;
 use crate::state::{
     BANK, ENQUIRIES, ENQUIRIES_BY_PERSON, ENQUIRY_WATCHES, EnquiryRow, EnquiryWatch, HOTELS, SETTINGS, Timer,
 };
-use crate::{Effect, Reservations, access, clock, zone};
+use crate::{Effect, Turn, clock, zone};
 
 /// How long an enquiry waits for staff, unless its day of arrival ends earlier.
 const KEPT_SECS: i64 = 14 * 86_400;
@@ -38,7 +37,8 @@ const MAIL_PAUSE_SECS: i64 = 6 * 3600;
 /// The time between two [wakes](wake).
 pub(crate) const WAKE_SECS: i64 = 3600;
 
-pub(crate) fn send(turn: &mut Turn<'_, Reservations>, request: SendEnquiry) -> Result<SentEnquiry, Refusal> {
+#[group::handler]
+fn send(turn: &mut Turn<'_>, request: SendEnquiry) -> Result<SentEnquiry, Refusal> {
     let SendEnquiry { hotel, details, address } = request;
     let profile = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     if !profile.active {
@@ -132,7 +132,7 @@ fn is_waiting(row: &EnquiryRow, now: Timestamp, bank: Option<BankMode>) -> bool 
 }
 
 /// Deletes the enquiries that no longer wait, and returns the others.
-fn remove_expired(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Vec<EnquiryRow> {
+fn remove_expired(turn: &mut Turn<'_>, hotel: HotelId) -> Vec<EnquiryRow> {
     let now = clock::now(turn, hotel);
     let bank = turn.get(&BANK, &0);
     let mut waiting = Vec::new();
@@ -151,7 +151,7 @@ fn is_paused(watch: EnquiryWatch, now: Timestamp) -> bool {
     (watch.mailed_at..watch.mailed_at.plus_secs(MAIL_PAUSE_SECS)).contains(&now)
 }
 
-fn mail_hotel(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+fn mail_hotel(turn: &mut Turn<'_>, hotel: HotelId) {
     let ordered_at = turn.now();
     // Each mail has its own key, so that one that fails delays nothing else.
     let key = hotel.0 ^ u128::from(ordered_at.millis().unsigned_abs());
@@ -160,7 +160,7 @@ fn mail_hotel(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 /// Deletes expired enquiries, and sends the mail that a pause has held back. A hotel has one such timer, however many enquiries come.
-pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) {
     let Some(watch) = turn.get(&ENQUIRY_WATCHES, &hotel) else { return };
     let is_empty = remove_expired(turn, hotel).is_empty();
     let may_mail = !is_paused(watch, turn.now());
@@ -175,7 +175,7 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 /// Deletes the enquiry that a booking answers. It is refused if it is gone, so that two colleagues do not both make an offer.
-pub(super) fn close(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: EnquiryId) -> Result<(), Refusal> {
+pub(super) fn close(turn: &mut Turn<'_>, hotel: HotelId, id: EnquiryId) -> Result<(), Refusal> {
     if !turn.has(&ENQUIRIES, &(hotel, id)) {
         return Err(EnquiryRefusal::NoSuchEnquiry.into());
     }
@@ -183,15 +183,16 @@ pub(super) fn close(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: Enqui
     Ok(())
 }
 
-pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissEnquiries) -> Result<(), Refusal> {
-    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
+#[group::handler]
+fn dismiss(turn: &mut Turn<'_>, request: &DismissEnquiries) -> Result<(), Refusal> {
     for id in request.enquiries.iter().take(ENQUIRIES_MAX) {
         turn.remove(&ENQUIRIES, &(request.hotel, *id));
     }
     Ok(())
 }
 
-pub(crate) fn erase(turn: &mut Turn<'_, Reservations>, request: &EraseEnquiry) {
+#[group::handler]
+fn erase(turn: &mut Turn<'_>, request: &EraseEnquiry) {
     turn.remove(&ENQUIRIES, &(request.hotel, request.enquiry));
     turn.request_vacuum(Urgency::Request);
 }
@@ -205,24 +206,21 @@ pub(crate) fn waiting(view: &View<'_>, hotel: HotelId) -> Vec<Enquiry> {
     rows.filter(|row| is_waiting(row, now, bank)).map(|row| row.enquiry).collect()
 }
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetEnquiry) -> Result<Enquiry, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn get(view: &View<'_>, request: &GetEnquiry) -> Result<Enquiry, Refusal> {
     let row = view.get(&ENQUIRIES, &(request.hotel, request.enquiry));
     let row = row.filter(|row| is_waiting(row, clock::now_in(view, request.hotel), view.get(&BANK, &0)));
     Ok(row.ok_or(EnquiryRefusal::NoSuchEnquiry)?.enquiry)
 }
 
-pub(crate) fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListEnquiries,
-) -> Result<Vec<Enquiry>, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ListEnquiries) -> Result<Vec<Enquiry>, Refusal> {
     let later = waiting(view, request.hotel).into_iter().filter(|one| Some(one.id) > request.after);
     Ok(later.take(request.limit as usize).collect())
 }
 
-pub(crate) fn find(view: &View<'_>, request: &FindEnquiries) -> Vec<Enquiry> {
+#[group::handler]
+fn find(view: &View<'_>, request: &FindEnquiries) -> Vec<Enquiry> {
     let prefix = (request.address.key(),);
     let keys = view.scan(&ENQUIRIES_BY_PERSON, &prefix);
     let rows = keys.filter_map(|((_, hotel, id), ())| view.get(&ENQUIRIES, &(hotel, id)));

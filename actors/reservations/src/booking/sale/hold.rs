@@ -6,7 +6,6 @@ use contracts::reservations::{
     TimelineEntry, TimelineEvent, check_children, is_web_url,
 };
 use domain::{BookedExtra, Date, RoomTypeId};
-use group::Turn;
 
 use super::confirm_unpaid::confirm_if_free;
 use super::hold_limits::{self, End};
@@ -18,9 +17,10 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
-use crate::{Reservations, access, zone};
+use crate::{Turn, access, zone};
 
-pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
+#[group::handler]
+fn hold(turn: &mut Turn<'_>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
     hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)
 }
@@ -37,7 +37,7 @@ pub(crate) enum Restrictions {
 
 /// Holds rooms for `owner`, who differs from the caller when staff book.
 pub(crate) fn hold_for(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     request: Hold,
     owner: Owner,
     restrictions: Restrictions,

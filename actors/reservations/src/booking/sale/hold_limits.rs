@@ -20,11 +20,10 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{Quote, Refusal, Reservation, Settings, VisitorAddress, is_visitor};
 use domain::{HotelId, ReservationId};
-use group::Turn;
 use protocol::{Principal, Timestamp, codec};
 
 use crate::state::{COUNTED_HOLDS, Counted, HOLD_COUNTERS, HoldCount, HoldCounter, SETTINGS, Timer};
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 /// The minimum retry delay for an address, in seconds. A hold can outlast its usual lifetime, for example
 /// under a test clock.
@@ -78,7 +77,7 @@ pub(crate) fn hold_secs_max(settings: &Settings) -> i64 {
 }
 
 /// The longest delay of a [`Timer::ForgetHold`], in seconds.
-pub(crate) fn forget_secs_max(turn: &Turn<'_, Reservations>, id: ReservationId, until: Timestamp) -> i64 {
+pub(crate) fn forget_secs_max(turn: &Turn<'_>, id: ReservationId, until: Timestamp) -> i64 {
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     let counts = turn.get(&COUNTED_HOLDS, &id).into_iter().flatten().filter(|count| count.until == until);
     counts.map(|count| lasts_secs(count.unit, &settings)).fold(hold_secs_max(&settings), i64::max)
@@ -104,11 +103,7 @@ fn has_own_address(caller: &Principal, settings: &Settings) -> bool {
 
 /// The [`Booker::network`](contracts::reservations::Booker::network) of a new hold. A block has none: its guests often share an office,
 /// and its rooms are off sale anyway.
-pub(super) fn network(
-    turn: &Turn<'_, Reservations>,
-    quote: &Quote,
-    address: Option<VisitorAddress>,
-) -> Option<u64> {
+pub(super) fn network(turn: &Turn<'_>, quote: &Quote, address: Option<VisitorAddress>) -> Option<u64> {
     let network = address?.network.filter(|_| quote.block.is_none())?;
     let is_limited = has_own_address(turn.caller(), &turn.get(&SETTINGS, &0).unwrap_or_default())
         && !access::is_desk(turn.caller(), quote.hotel);
@@ -118,7 +113,7 @@ pub(super) fn network(
 /// Checks that the caller may hold these rooms, and returns the counts for [`begin`]. Of a confirmed reservation, `room_nights` are only
 /// those that its change adds. `replaced` is a hold that ends in the same turn.
 pub(in crate::booking) fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     quote: &Quote,
     room_nights: u32,
     address: Option<VisitorAddress>,
@@ -205,7 +200,7 @@ pub(in crate::booking) fn check(
 }
 
 /// The most rooms of a hotel that one network holds at once.
-fn network_rooms_max(turn: &Turn<'_, Reservations>, hotel: HotelId) -> u32 {
+fn network_rooms_max(turn: &Turn<'_>, hotel: HotelId) -> u32 {
     let half = super::unpaid::rooms_on_sale(turn, hotel).unwrap_or(0) / 2;
     u32::try_from(half).unwrap_or(u32::MAX).max(NETWORK_ROOMS_MIN)
 }
@@ -220,7 +215,7 @@ fn declined_cards_key(reservation: &Reservation) -> Option<u128> {
 }
 
 /// Counts a failed payment against the network that the reservation was made from.
-pub(in crate::booking) fn count_declined_card(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+pub(in crate::booking) fn count_declined_card(turn: &mut Turn<'_>, reservation: &Reservation) {
     let Some(counter) = declined_cards_key(reservation) else { return };
     let until = turn.now().plus_secs(DECLINED_CARDS_SECS);
     let count = HoldCount { counter, amount: 1, unit: Counted::DeclinedCards, until, has_ended: true };
@@ -229,10 +224,7 @@ pub(in crate::booking) fn count_declined_card(turn: &mut Turn<'_, Reservations>,
 }
 
 /// The seconds until a visitor can try another card for this reservation, if its network has had too many declined.
-pub(in crate::booking) fn card_wait_secs(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-) -> Option<u32> {
+pub(in crate::booking) fn card_wait_secs(turn: &Turn<'_>, reservation: &Reservation) -> Option<u32> {
     let declined = turn.get(&HOLD_COUNTERS, &declined_cards_key(reservation)?)?;
     let is_limited =
         declined.amount >= DECLINED_CARDS_MAX && !access::is_desk(turn.caller(), reservation.hotel);
@@ -240,11 +232,7 @@ pub(in crate::booking) fn card_wait_secs(
 }
 
 /// Counts a hold until its [`end`].
-pub(in crate::booking) fn begin(
-    turn: &mut Turn<'_, Reservations>,
-    id: ReservationId,
-    mut counts: Vec<HoldCount>,
-) {
+pub(in crate::booking) fn begin(turn: &mut Turn<'_>, id: ReservationId, mut counts: Vec<HoldCount>) {
     if counts.is_empty() {
         return;
     }
@@ -257,7 +245,7 @@ pub(in crate::booking) fn begin(
 }
 
 /// Ends the counts of a reservation's hold or pending change, if it has any.
-pub(in crate::booking) fn end(turn: &mut Turn<'_, Reservations>, id: ReservationId, how: End) {
+pub(in crate::booking) fn end(turn: &mut Turn<'_>, id: ReservationId, how: End) {
     let now = turn.now();
     let mut remains_until = BTreeSet::new();
     retain(turn, id, |count| {
@@ -274,16 +262,12 @@ pub(in crate::booking) fn end(turn: &mut Turn<'_, Reservations>, id: Reservation
 }
 
 /// Releases the counts of an ended hold whose time has passed.
-pub(crate) fn forget(turn: &mut Turn<'_, Reservations>, id: ReservationId, until: Timestamp) {
+pub(crate) fn forget(turn: &mut Turn<'_>, id: ReservationId, until: Timestamp) {
     retain(turn, id, |count| !count.has_ended || count.until != until);
 }
 
 /// Keeps a reservation's counts for which `keep` is true, and subtracts the others from their counters.
-fn retain(
-    turn: &mut Turn<'_, Reservations>,
-    id: ReservationId,
-    mut keep: impl FnMut(&mut HoldCount) -> bool,
-) {
+fn retain(turn: &mut Turn<'_>, id: ReservationId, mut keep: impl FnMut(&mut HoldCount) -> bool) {
     let Some(mut counts) = turn.get(&COUNTED_HOLDS, &id) else { return };
     for count in counts.extract_if(.., |count| !keep(count)) {
         let sum = turn.get(&HOLD_COUNTERS, &count.counter).unwrap_or_default();

@@ -4,25 +4,19 @@
 use contracts::reservations::{
     Deadline, ExtendDeadline, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
-use contracts::scope;
 use domain::{Date, TimeOfDay};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::deposit;
-use crate::access::require_version;
-use crate::booking::{find_with_scope, mail_guest, record, save};
-use crate::clock::{self, HotelClock};
+use crate::booking::{mail_guest, record, save};
+use crate::clock::HotelClock;
 use crate::state::{HOTELS, Timer};
-use crate::{Occasion, Reservations, zone};
+use crate::{Occasion, Turn, frame, zone};
 
-pub(crate) fn extend(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ExtendDeadline,
-) -> Result<Reservation, Refusal> {
-    let ExtendDeadline { reservation, deadline, until, expect } = *request;
-    let mut found = find_with_scope(turn, reservation, scope::DESK_WRITE)?;
-    require_version(found.version, expect)?;
+#[group::handler]
+fn extend(turn: &mut Turn<'_>, request: &ExtendDeadline) -> Result<Reservation, Refusal> {
+    let ExtendDeadline { deadline, until, .. } = *request;
+    let (mut found, now) = frame::open(turn, request)?;
     let (status, missing, wrong_date) = match deadline {
         Deadline::OfOption => (Status::Held, InvalidField::NotAnOption, InvalidField::OptionDate),
         Deadline::OfDeposit => (Status::Confirmed, InvalidField::NoUnpaidDeposit, InvalidField::DepositDate),
@@ -31,7 +25,6 @@ pub(crate) fn extend(
         return Err(Refusal::WrongStatus { status: found.status() });
     }
     let old = found.deadline(deadline).ok_or(Refusal::Invalid(missing))?;
-    let now = clock::now(turn, found.hotel);
     let today = zone::today(&zone::in_turn(turn, &found.time_zone), now);
     if !is_deadline(until, today, found.dates().check_in()) {
         return Err(Refusal::Invalid(wrong_date));
@@ -54,7 +47,7 @@ pub(super) fn is_deadline(date: Date, today: Date, check_in: Date) -> bool {
 }
 
 /// Keeps a hold until the end of the day `until`, and emails the offer. The caller saves it.
-pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, until: Date, now: Timestamp) {
+pub(super) fn offer(turn: &mut Turn<'_>, hold: &mut Reservation, until: Date, now: Timestamp) {
     // The guest has the usual time to pay after accepting on the last day.
     if hold.terms.deposit.is_some()
         && hold.terms.option_until != Some(until)
@@ -72,11 +65,7 @@ pub(super) fn offer(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, u
 }
 
 /// Emails the offer for a new or changed option, if it is still open. The caller saves it.
-pub(in crate::booking) fn mail_offer(
-    turn: &mut Turn<'_, Reservations>,
-    hold: &mut Reservation,
-    now: Timestamp,
-) {
+pub(in crate::booking) fn mail_offer(turn: &mut Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     if hold.open_option().is_some() {
         record(hold, now, TimelineEvent::Offered);
         mail_guest(turn, Occasion::Offered { version: hold.version }, hold);

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::{InvalidField, Quote, Refusal, Reservation, Status};
 use domain::{Date, Hotel, Promotion};
-use group::{Turn, View};
+use group::View;
 
-use crate::Reservations;
+use crate::Turn;
 use crate::indexes::PROMOTION_USES;
 use crate::state::HOTELS;
 
@@ -27,7 +27,7 @@ fn of_quote(quote: &Quote) -> impl Iterator<Item = &str> {
 
 /// Refuses an offer whose code has since been used up. `own` is the reservation being changed.
 pub(in crate::booking) fn require_uses(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     quote: &Quote,
     own: Option<&Reservation>,
 ) -> Result<(), Refusal> {

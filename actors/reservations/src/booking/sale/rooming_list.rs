@@ -1,18 +1,13 @@
 //! Books all lines of a rooming list, or none.
 
 use contracts::reservations::{BookRoomingList, BookedRoomingList, InvalidField, ROOMING_LINES_MAX, Refusal};
-use contracts::scope;
-use group::Turn;
 
 use super::book_for_guest::book_for_guest;
-use crate::{Reservations, access};
+use crate::Turn;
 
-pub(crate) fn book(
-    turn: &mut Turn<'_, Reservations>,
-    request: BookRoomingList,
-) -> Result<BookedRoomingList, Refusal> {
+#[group::handler]
+fn book(turn: &mut Turn<'_>, request: BookRoomingList) -> Result<BookedRoomingList, Refusal> {
     let BookRoomingList { hotel, block, bookings } = request;
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     if !(1..=ROOMING_LINES_MAX).contains(&bookings.len()) {
         return Err(Refusal::Invalid(InvalidField::RoomingLines { max: ROOMING_LINES_MAX as u32 }));
     }

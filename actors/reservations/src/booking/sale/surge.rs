@@ -5,9 +5,8 @@
 //! staff have cancelled or kept all of them. The hotel gets one mail.
 
 use contracts::reservations::{CancelledBy, Refusal, Reservation, ReviewSurge, SURGE_REVIEW_MAX, Status};
-use contracts::scope;
 use domain::{Date, HotelId, ReservationId};
-use group::{Turn, View};
+use group::View;
 use protocol::Timestamp;
 
 use super::unpaid::{self, HOTEL_NIGHTS_MAX};
@@ -15,7 +14,7 @@ use crate::booking::{cancel, find, save};
 use crate::folio::Posting;
 use crate::indexes::UNPAID;
 use crate::state::{HOTELS, SURGES, UnpaidRow};
-use crate::{Effect, Reservations, access, clock, zone};
+use crate::{Effect, Turn, clock, zone};
 
 const WINDOW_SECS: i64 = 24 * 3600;
 
@@ -30,7 +29,7 @@ fn belongs(row: &UnpaidRow, since: Timestamp) -> bool {
 
 /// Begins a surge if this write has added the room nights that reach the threshold.
 pub(in crate::booking) fn watch(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &Reservation,
     now: Timestamp,
@@ -74,9 +73,9 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<Rese
     found.into_iter().map(|(_, id)| id).collect()
 }
 
-pub(crate) fn review(turn: &mut Turn<'_, Reservations>, request: &ReviewSurge) -> Result<(), Refusal> {
+#[group::handler]
+fn review(turn: &mut Turn<'_>, request: &ReviewSurge) -> Result<(), Refusal> {
     let hotel = request.hotel;
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let details = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     // No writes above this line, no refusals below it.
     let Some(since) = turn.get(&SURGES, &hotel) else { return Ok(()) };

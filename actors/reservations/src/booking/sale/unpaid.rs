@@ -11,14 +11,13 @@ use contracts::payments::BankMode;
 use contracts::reservations::{Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
 use domain::email::mailbox;
 use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::hold_limits::NETWORK_NIGHTS_FACTOR;
 use crate::folio::Posting;
 use crate::indexes::UNPAID;
 use crate::state::{BANK, HOTELS, SETTINGS, UnpaidRow, short_hash};
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
 /// At a large hotel, one network may book as many room nights without a card as the whole hotel has in so many nights.
 pub(super) const HOTEL_NIGHTS_MAX: u64 = 4;
@@ -33,7 +32,7 @@ impl WithinLimits {
 
 /// Checks a hold that is about to be confirmed with a payment of `paid` minor units.
 pub(in crate::booking) fn check(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hold: &Reservation,
     paid: i64,
     now: Timestamp,
@@ -46,11 +45,7 @@ pub(in crate::booking) fn check(
 }
 
 /// Refuses a hold that neither a card nor a payment can bring within the limits: its rooms are free, or there is no bank.
-pub(super) fn require_possible(
-    turn: &Turn<'_, Reservations>,
-    hold: &Reservation,
-    now: Timestamp,
-) -> Result<(), Refusal> {
+pub(super) fn require_possible(turn: &Turn<'_>, hold: &Reservation, now: Timestamp) -> Result<(), Refusal> {
     if !is_unpaid(hold) {
         return Ok(());
     }
@@ -60,7 +55,7 @@ pub(super) fn require_possible(
 
 /// Sets the limit on a new or changed hold whose payment would not confirm it, so that the guest is told
 /// early. Holds with nothing due now are checked at confirmation.
-pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
+pub(in crate::booking) fn limit_hold(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     hold.terms.unpaid_limit = None;
     if is_unpaid(hold) && hold.due_now() > 0 {
         hold.terms.unpaid_limit = check(turn, hold, hold.due_now(), now).err();
@@ -69,7 +64,7 @@ pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut R
 
 /// Refuses a change to a confirmed reservation that adds unpaid rooms on any night and exceeds a limit.
 pub(in crate::booking) fn check_change(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     change: &StayChange,
     posting: Posting,
@@ -94,7 +89,7 @@ pub(in crate::booking) fn is_unpaid(reservation: &Reservation) -> bool {
     unpaid_stays(reservation, 0).next().is_some()
 }
 
-fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+fn is_by_staff(turn: &Turn<'_>, reservation: &Reservation) -> bool {
     access::is_desk(turn.caller(), reservation.hotel)
 }
 
@@ -185,7 +180,7 @@ pub(in crate::booking) fn forget_network(reservation: &mut Reservation) {
 
 /// The rows of a hotel's unpaid reservations that end after the business date `today`.
 pub(super) fn upcoming(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     hotel: HotelId,
     today: Date,
 ) -> Vec<((HotelId, Date, ReservationId), UnpaidRow)> {
@@ -193,7 +188,7 @@ pub(super) fn upcoming(
 }
 
 /// The number of a hotel's rooms that are on sale.
-pub(super) fn rooms_on_sale(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Option<u64> {
+pub(super) fn rooms_on_sale(turn: &Turn<'_>, hotel: HotelId) -> Option<u64> {
     let room_types = turn.get(&HOTELS, &hotel)?.hotel.room_types;
     Some(
         room_types
@@ -207,7 +202,7 @@ pub(super) fn rooms_on_sale(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Op
 /// The limit that a reservation exceeds, counted together with the others that end after the business date
 /// `today`.
 pub(in crate::booking) fn exceeded(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     reservation: &Reservation,
     today: Date,
 ) -> Option<UnpaidLimit> {
@@ -215,12 +210,7 @@ pub(in crate::booking) fn exceeded(
 }
 
 /// [`exceeded`], after a further payment of `paid` minor units.
-fn exceeded_after(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    paid: i64,
-    today: Date,
-) -> Option<UnpaidLimit> {
+fn exceeded_after(turn: &Turn<'_>, reservation: &Reservation, paid: i64, today: Date) -> Option<UnpaidLimit> {
     let ((hotel, check_out, id), mut own) = row(reservation, paid)?;
     // Ignore an unverified address, so that a limit does not reveal its other bookings to a stranger.
     if !reservation.booker.email_check.is_confirmed

@@ -2,17 +2,17 @@
 
 use contracts::reservations::{Refusal, Reservation, ReviewStay};
 use contracts::search::{AddReview, ReviewText};
-use group::Turn;
 use protocol::{Timestamp, codec};
 
 use crate::access::require_version;
-use crate::booking::{find_visible, require_guest};
+use crate::booking::require_guest;
 use crate::state::{RESERVATIONS, ROOM_TYPES};
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, access, frame, zone};
 
-pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
-    let ReviewStay { reservation: id, content, expect } = request;
-    let mut reservation = find_visible(turn, id)?;
+#[group::handler]
+fn review_stay(turn: &mut Turn<'_>, request: ReviewStay) -> Result<(), Refusal> {
+    let (mut reservation, now) = frame::open_any_version(turn, &request)?;
+    let ReviewStay { content, expect, .. } = request;
     // The hotel does not review itself.
     if !access::has_guest_rights(turn.caller(), &reservation) {
         return Err(Refusal::NotTheGuest);
@@ -27,7 +27,6 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
         Some(_) => return Err(Refusal::AlreadyReviewed),
         None => {}
     }
-    let now = clock::now(turn, reservation.hotel);
     let time_zone = turn.get(&ROOM_TYPES, &reservation.room_type()).map(|facts| facts.time_zone);
     let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
     if !reservation.is_stay_over(today) {
@@ -41,7 +40,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
 
 /// Sends a review to `search`, and records its hash on the reservation.
 pub(in crate::booking) fn send(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     content: ReviewText,
     at: Timestamp,

@@ -5,13 +5,13 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use domain::{HotelTimes, ReservationId, TimeOfDay};
-use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use super::choice::{Hours, choose, each, find_for_desk, record_each};
+use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use super::invite_to_review;
 use crate::booking::dues::collect;
+use crate::booking::dues::credit::within_rights;
 use crate::booking::end_pending_change;
 use crate::booking::{find, save};
 use crate::books::losses;
@@ -21,13 +21,13 @@ use crate::folio::refund::refund_overpayment;
 use crate::folio::{Posting, split};
 use crate::inventory::room_nights;
 use crate::state::{ROOM_TYPES, Timer};
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// Checks guests in, from the start of the check-in date until check-out time on the check-out date. This
 /// lets a one-night guest check in after midnight.
-pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times, .. }) =
-        find_for_desk(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn check_in(turn: &mut Turn<'_>, request: CheckIn) -> Result<Reservation, Refusal> {
+    let (mut reservation, Hours { now, zone, times, .. }) = open_with_hours(turn, &request)?;
     let stays = choose(&reservation, request.stay, |stay| {
         let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
         let until = LocalTime { date: stay.check_out(), time: times.check_out };
@@ -42,9 +42,8 @@ pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
 /// Records a no-show, at any time from check-in time onwards, because the night audit may be late. Posts the
 /// cancellation fee that applies now, and releases the rooms. The balance is refunded or collected at the end
 /// of the business day, because until then the no-show can be undone.
-pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times, .. }) =
-        find_for_desk(turn, request.reservation, request.expect)?;
+pub(crate) fn no_show(turn: &mut Turn<'_>, request: NoShow) -> Result<Reservation, Refusal> {
+    let (mut reservation, Hours { now, zone, times, .. }) = open_with_hours(turn, &request)?;
     let stays = choose(&reservation, request.stay, |stay| {
         let from = LocalTime { date: stay.check_in(), time: times.check_in };
         (stay.state == StayState::Expected).then(|| check_time(now, &zone, from, None))
@@ -57,7 +56,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
 /// Makes no-shows of expected stays, which can be undone until `final_at`. Returns the fee of their policies, which is posted only with
 /// `takes_fee`, and only as far as it can be kept.
 pub(in crate::booking) fn mark_no_show(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     stays: &[u16],
     (now, final_at): (Timestamp, Timestamp),
@@ -104,11 +103,7 @@ pub(super) fn settle(reservation: &mut Reservation, stays: &[u16], lines_before:
 
 /// Schedules the refund, and reschedules the review invitation if the reservation now ends before
 /// `departure`.
-pub(super) fn follow_settlement(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &Reservation,
-    departure: domain::Date,
-) {
+pub(super) fn follow_settlement(turn: &mut Turn<'_>, reservation: &Reservation, departure: domain::Date) {
     let id = reservation.id;
     if reservation.departure() < departure {
         invite_to_review::schedule(turn, reservation);
@@ -120,7 +115,7 @@ pub(super) fn follow_settlement(
 }
 
 /// Sends the refunds that have waited for the end of a day.
-pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn send_refund(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     // The action may have been undone, or undone and recorded again with a new timer.
     let now = clock::now(turn, reservation.hotel);
@@ -162,6 +157,11 @@ fn check_time(
 }
 
 /// The hotel's current check-in, check-out and end-of-day times.
-pub(crate) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> HotelTimes {
+pub(crate) fn times(turn: &Turn<'_>, reservation: &Reservation) -> HotelTimes {
     turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed").times
+}
+
+#[group::handler]
+fn no_show_within_rights(turn: &mut Turn<'_>, request: NoShow) -> Result<Reservation, Refusal> {
+    within_rights(turn, request.reservation, |turn| no_show(turn, request))
 }

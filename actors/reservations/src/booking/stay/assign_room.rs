@@ -5,17 +5,15 @@ use contracts::reservations::{
     AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, SwapRooms,
     SwappedStay, TimelineEvent,
 };
-use contracts::scope;
 use domain::{Date, ReservationId, RoomId};
-use group::Turn;
 
-use crate::booking::{find, find_expected, find_visible, save};
+use crate::booking::{find, save};
 use crate::folio::Posting;
 use crate::inventory::room_nights;
 use crate::rooms::assignment::{fill_around, move_to, stays_in, store_stay};
 use crate::rooms::segments::{self, Row};
 use crate::state::ROOMS;
-use crate::{Reservations, access, clock, rooms};
+use crate::{Turn, clock, frame, rooms};
 
 /// A stay before and after a move.
 struct Move {
@@ -30,18 +28,14 @@ struct Move {
     displaced: Vec<Row>,
 }
 
-pub(crate) fn assign_room(
-    turn: &mut Turn<'_, Reservations>,
-    request: &AssignRoom,
-) -> Result<Reservation, Refusal> {
+#[group::handler]
+fn assign_room(turn: &mut Turn<'_>, request: &AssignRoom) -> Result<Reservation, Refusal> {
     let planned = plan(turn, request, None)?;
     move_within(turn, &planned.reservation, &[&planned], &[])
 }
 
-pub(crate) fn swap_rooms(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SwapRooms,
-) -> Result<Reservation, Refusal> {
+#[group::handler]
+fn swap_rooms(turn: &mut Turn<'_>, request: &SwapRooms) -> Result<Reservation, Refusal> {
     let side = |SwappedStay { reservation, expect, stay, room, from }, partner: SwappedStay| {
         let request = AssignRoom { reservation, expect, stay, room: Some(room), from };
         plan(turn, &request, Some((partner.reservation, partner.stay)))
@@ -106,19 +100,18 @@ fn new_rows(planned: &Move) -> Vec<Row> {
 }
 
 /// Unassigns the `displaced` stays, and reads `own` again, because some may belong to it.
-fn make_way(turn: &mut Turn<'_, Reservations>, own: &Reservation, displaced: &[Row]) -> Reservation {
+fn make_way(turn: &mut Turn<'_>, own: &Reservation, displaced: &[Row]) -> Reservation {
     displaced.iter().for_each(|row| move_to(turn, *row, None));
     find(turn, own.id).unwrap_or_else(|| own.clone())
 }
 
 /// Validates a move. It does not check the inventory, and ignores conflicts with the stay `partner`.
 fn plan(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     request: &AssignRoom,
     partner: Option<(ReservationId, u16)>,
 ) -> Result<Move, Refusal> {
-    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
-    let before = find_expected(turn, request.reservation, request.expect)?;
+    let (before, _) = frame::open(turn, request)?;
     let id = before.id;
     let hotel = before.hotel;
     let status = before.status();
@@ -172,7 +165,7 @@ fn moved(before: &Reservation, moves: &[&Move]) -> Reservation {
 }
 
 fn move_within(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     before: &Reservation,
     moves: &[&Move],
     displaced: &[Row],
@@ -194,7 +187,7 @@ fn move_within(
     Ok(find(turn, before.id).unwrap_or(saved))
 }
 
-fn save_moves(turn: &mut Turn<'_, Reservations>, mut after: Reservation, moves: &[&Move]) -> Reservation {
+fn save_moves(turn: &mut Turn<'_>, mut after: Reservation, moves: &[&Move]) -> Reservation {
     let now = clock::now(turn, after.hotel);
     for left in moves.iter().filter_map(|planned| planned.left) {
         rooms::mark_dirty(turn, after.hotel, left);
@@ -207,7 +200,7 @@ fn save_moves(turn: &mut Turn<'_, Reservations>, mut after: Reservation, moves: 
 /// Refuses a room that is out of order, or occupied by a stay other than `own`, on any night in
 /// `from..until`. A closed room accepts only a stay from the portal that closed it.
 pub(in crate::booking) fn require_free(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     room: &Room,
     from: Date,
     until: Date,
@@ -218,7 +211,7 @@ pub(in crate::booking) fn require_free(
 
 /// In a swap with `partner`, returns the stays that have to make way.
 fn require_free_except(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     room: &Room,
     (from, until): (Date, Date),
     own: Option<(ReservationId, u16)>,

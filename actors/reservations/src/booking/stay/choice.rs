@@ -1,16 +1,13 @@
 //! Selects the stays for a front desk action: the one named in the request, or all that are eligible.
 
 use contracts::reservations::{Refusal, Reservation, State, Stay, TimelineEvent};
-use contracts::scope;
-use domain::{HotelTimes, ReservationId};
-use group::Turn;
+use domain::HotelTimes;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::access::require_version;
-use crate::booking::{find_visible, record, record_for};
+use crate::booking::{record, record_for};
 use crate::state::ROOM_TYPES;
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, frame, zone};
 
 /// The current time at a hotel, with its check-in, check-out and end-of-day times.
 pub(crate) struct Hours {
@@ -20,19 +17,16 @@ pub(crate) struct Hours {
     pub vat_on_fees: bool,
 }
 
-/// The reservation and its hotel's time, for front desk staff only.
-pub(super) fn find_for_desk(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
+/// [`frame::open`], with the hours of the hotel.
+pub(super) fn open_with_hours(
+    turn: &Turn<'_>,
+    command: &impl protocol::OnRecord,
 ) -> Result<(Reservation, Hours), Refusal> {
-    let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
-    require_version(reservation.version, expect)?;
+    let (reservation, now) = frame::open(turn, command)?;
     let facts =
         turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
     let hours = Hours {
-        now: clock::now(turn, reservation.hotel),
+        now,
         zone: zone::in_turn(turn, &facts.time_zone),
         times: facts.times,
         vat_on_fees: facts.vat_on_fees,

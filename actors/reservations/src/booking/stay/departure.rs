@@ -6,26 +6,20 @@ use contracts::reservations::{
     BookedPart, CheckOut, FeeKind, FolioItem, InvalidField, Refusal, Reservation, Settlement, Status,
     StayState, TimelineEvent, tourist_taxes_with_vat,
 };
-use contracts::scope;
 use domain::Date;
-use group::{Turn, View};
-use protocol::{Principal, Timestamp};
+use protocol::Timestamp;
 
 use super::arrival::{follow_settlement, settle};
-use super::choice::{Hours, choose, each, find_for_desk, record_each};
-use crate::access::require_version;
+use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use crate::booking::cancel::checked_fee;
+use crate::booking::dues::credit::within_rights;
 use crate::booking::save;
 use crate::folio::{Posting, split};
 use crate::inventory::room_nights;
-use crate::state::ROOM_TYPES;
-use crate::{Reservations, access, clock, zone};
+use crate::{Turn, zone};
 
-pub(crate) fn check_out(
-    turn: &mut Turn<'_, Reservations>,
-    request: &CheckOut,
-) -> Result<Reservation, Refusal> {
-    let (found, hours) = find_for_desk(turn, request.reservation, request.expect)?;
+pub(crate) fn check_out(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reservation, Refusal> {
+    let (found, hours) = open_with_hours(turn, request)?;
     let before = room_nights::of_nights(found.kept_nights());
     let departure = found.departure();
     let reservation = checked_out(found, request, &hours)?;
@@ -39,25 +33,6 @@ pub(crate) fn check_out(
     );
     follow_settlement(turn, &reservation, departure);
     Ok(save(turn, reservation, hours.now))
-}
-
-/// The reservation as it would be after the check-out.
-pub(crate) fn preview(
-    view: &View<'_>,
-    caller: &Principal,
-    found: Reservation,
-    request: &CheckOut,
-) -> Result<Reservation, Refusal> {
-    access::require(caller, found.hotel, scope::DESK_WRITE)?;
-    require_version(found.version, request.expect)?;
-    let facts = view.get(&ROOM_TYPES, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
-    let hours = Hours {
-        now: clock::now_in(view, found.hotel),
-        zone: zone::named(&facts.time_zone),
-        times: facts.times,
-        vat_on_fees: facts.vat_on_fees,
-    };
-    checked_out(found, request, &hours)
 }
 
 /// Applies the check-out. A stay without a recorded check-in can also be checked out once it is over. If
@@ -138,4 +113,9 @@ fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now:
     let given_up = reservation.folio.discounted_nights_of(stays).nights_from(departure);
     let totals = reservation.totals();
     fee.min(reservation.policy_fee_max()).min((given_up - totals.due_for_stay).max(0))
+}
+
+#[group::handler]
+fn check_out_within_rights(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reservation, Refusal> {
+    within_rights(turn, request.reservation, |turn| check_out(turn, request))
 }

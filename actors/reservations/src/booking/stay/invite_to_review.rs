@@ -3,7 +3,6 @@
 
 use contracts::reservations::{Reservation, Status, StayStatus};
 use domain::{ReservationId, StayMail};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::arrival;
@@ -11,23 +10,23 @@ use crate::booking::{find, has_mail_text, mail_guest};
 use crate::clock::HotelClock;
 use crate::indexes::STAYS;
 use crate::state::{RESERVATIONS, Timer};
-use crate::{Occasion, Reservations, zone};
+use crate::{Occasion, Turn, zone};
 
-pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation) {
     let due_at = due_at(turn, reservation);
     let clock = HotelClock::of(turn, reservation.hotel);
     clock.schedule(turn, due_at, reservation.id, Timer::InviteToReview(reservation.id));
 }
 
 /// The hotel's time of check-out, on the day after departure.
-pub(crate) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
+pub(crate) fn due_at(turn: &Turn<'_>, reservation: &Reservation) -> Timestamp {
     let time_zone = zone::in_turn(turn, &reservation.time_zone);
     let time = arrival::times(turn, reservation).check_out;
     time.on(reservation.departure().plus_days(1), &time_zone)
 }
 
 /// Whether the hotel has checked anybody in or out around this stay. Not every hotel does.
-fn records_arrivals(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+fn records_arrivals(turn: &Turn<'_>, reservation: &Reservation) -> bool {
     let since = reservation.dates().check_in().plus_days(-30);
     [StayStatus::InHouse, StayStatus::Departed].into_iter().any(|status| {
         let prefix = (reservation.hotel, status as u8);
@@ -35,7 +34,7 @@ fn records_arrivals(turn: &Turn<'_, Reservations>, reservation: &Reservation) ->
     })
 }
 
-pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+pub(crate) fn invite_to_review(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     let has_stayed = match reservation.status() {
         Status::CheckedIn | Status::CheckedOut => true,

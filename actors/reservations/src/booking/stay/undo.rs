@@ -6,10 +6,9 @@ use std::collections::BTreeMap;
 use contracts::reservations::{
     DeskAction, Refusal, Reservation, Settlement, Stay, StayState, StayStatus, TimelineEvent, Undo,
 };
-use group::Turn;
 
-use super::choice::{Hours, choose, each, find_for_desk, record_each};
-use crate::Reservations;
+use super::choice::{Hours, choose, each, open_with_hours, record_each};
+use crate::Turn;
 use crate::booking::dues::collect;
 use crate::booking::save;
 use crate::booking::{end_pending_change, require_guest};
@@ -21,9 +20,9 @@ use crate::rooms::assignment;
 /// bound. Each additional room raises the limit by the entries of an ordinary stay.
 const TIMELINE_MAX: usize = 200;
 
-pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    let (mut reservation, Hours { now, zone, times, .. }) =
-        find_for_desk(turn, request.reservation, request.expect)?;
+#[group::handler]
+fn undo(turn: &mut Turn<'_>, request: &Undo) -> Result<Reservation, Refusal> {
+    let (mut reservation, Hours { now, zone, times, .. }) = open_with_hours(turn, request)?;
     require_guest(&reservation)?;
     let (done, undone, required, before) = match request.action {
         DeskAction::CheckIn => {
@@ -98,7 +97,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
 
 /// Makes no-shows expected again, on any day and even without a free room. The caller saves the reservation, and marks an overbooking.
 pub(in crate::booking) fn undo_no_show(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     stays: &[u16],
     posting: Posting,

@@ -7,14 +7,14 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::text::is_line;
 use domain::{Hotel, HotelId, Liability, Money};
-use group::Turn;
 
 use super::{CASH_ENTRIES, Drawer, post, transferred};
 use crate::books::{Books, Entering};
 use crate::state::HOTELS;
-use crate::{Reservations, access};
+use crate::{Turn, access};
 
-pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordCash) -> Result<CashEntry, Refusal> {
+#[group::handler]
+fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal> {
     let RecordCash { hotel, kind, amount, reason, allows_overdraft } = request;
     let hotel = open(turn, hotel)?;
     if !CashKind::BY_HAND.contains(&kind) {
@@ -49,10 +49,8 @@ pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordCash) -> 
     sign(turn, &mut books, drawer, entry)
 }
 
-pub(crate) fn reverse(
-    turn: &mut Turn<'_, Reservations>,
-    request: &ReverseCashEntry,
-) -> Result<CashEntry, Refusal> {
+#[group::handler]
+fn reverse(turn: &mut Turn<'_>, request: &ReverseCashEntry) -> Result<CashEntry, Refusal> {
     let hotel = open(turn, request.hotel)?;
     let mut books = Books::current(turn, hotel.id);
     let found = turn.get(&CASH_ENTRIES, &books.cash_key(request.entry)).ok_or(CashRefusal::NoSuchEntry)?;
@@ -69,17 +67,13 @@ pub(crate) fn reverse(
 }
 
 /// The cash that is in the drawer by the cash book.
-pub(crate) fn cash(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Money {
+pub(crate) fn cash(turn: &mut Turn<'_>, hotel: HotelId) -> Money {
     let books = Books::current(turn, hotel);
     Money::new(Drawer::of(turn, &books).balance, books.currency)
 }
 
 /// Refuses a payout that the drawer cannot cover. Staff records the cash that it has put in first.
-pub(crate) fn require_cash(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    amount: i64,
-) -> Result<(), Refusal> {
+pub(crate) fn require_cash(turn: &mut Turn<'_>, hotel: HotelId, amount: i64) -> Result<(), Refusal> {
     let balance = cash(turn, hotel);
     if amount > balance.amount.max(0) { Err(CashRefusal::NotEnough { balance }.into()) } else { Ok(()) }
 }
@@ -88,14 +82,14 @@ pub(super) fn is_reason(text: &str) -> bool {
     is_line(text, CASH_REASON_CHARS_MAX)
 }
 
-fn open(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<Hotel, Refusal> {
+fn open(turn: &Turn<'_>, hotel: HotelId) -> Result<Hotel, Refusal> {
     access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
     Ok(turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel)
 }
 
 /// Posts an entry in the caller's name, if the drawer has the cash.
 fn sign(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     books: &mut Books,
     drawer: Drawer,
     mut entry: CashEntry,

@@ -16,12 +16,11 @@ use contracts::reservations::{
     CashEntry, CashKind, Figures, FolioItem, LedgerAccount, Measure, Origin, Reservation, Subject,
 };
 use domain::{Date, HotelId, Liability, Money};
-use group::Turn;
 use serde::{Deserialize, Serialize};
 
 use super::state::{CASH_ENTRIES, DRAWERS};
 use super::{Books, Dated, Entering, hotel_of, losses};
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// The balance of the journal's cash account, in balances and in the figures of a day.
 const CASH: Measure = Measure::Account { account: LedgerAccount::Cash, rate: None };
@@ -41,19 +40,19 @@ pub(crate) struct Drawer {
 }
 
 impl Drawer {
-    fn of(turn: &Turn<'_, Reservations>, books: &Books) -> Self {
+    fn of(turn: &Turn<'_>, books: &Books) -> Self {
         turn.get(&DRAWERS, &(books.hotel, books.series)).unwrap_or_else(|| Self {
             is_moving: books.is_restored && transferred::journal_cash(turn, books) != 0,
             ..Self::default()
         })
     }
 
-    fn store(self, turn: &mut Turn<'_, Reservations>, books: &Books) {
+    fn store(self, turn: &mut Turn<'_>, books: &Books) {
         turn.put(&DRAWERS, &(books.hotel, books.series), &self);
     }
 
     /// The next entry, by nobody.
-    fn next(self, turn: &Turn<'_, Reservations>, books: &Books, kind: CashKind, amount: i64) -> CashEntry {
+    fn next(self, turn: &Turn<'_>, books: &Books, kind: CashKind, amount: i64) -> CashEntry {
         let at = clock::now(turn, books.hotel);
         let mut today = books.open_day;
         // On the day of an import, the open day is still that of the export, and after a loss that of the backup.
@@ -81,7 +80,7 @@ impl Drawer {
     /// Writes the next entry, and marks the one that it reverses. Returns the kind of that one, or else its own.
     fn append(
         mut self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         books: &Books,
         entry: &CashEntry,
         entering: Entering,
@@ -106,7 +105,7 @@ impl Drawer {
 ///
 /// Counts are often a little short, and end every shift. With 1,000.00 in the book, one of 950.00 is logged and asks for nothing, and
 /// one of 949.00 is treated like a payout. Otherwise a count would be a way around the rule.
-fn log_outflow(turn: &mut Turn<'_, Reservations>, entry: &CashEntry, balance: i64) {
+fn log_outflow(turn: &mut Turn<'_>, entry: &CashEntry, balance: i64) {
     let amount = entry.amount.saturating_neg();
     let is_count = entry.kind == CashKind::Count;
     let kind = if is_count { SecurityKind::CashShort } else { SecurityKind::CashPaidOut };
@@ -129,13 +128,7 @@ impl Books {
 }
 
 /// Writes the next entry. Unless it is a payment or a refund, which have postings of their own, it goes into the journal too.
-fn post(
-    turn: &mut Turn<'_, Reservations>,
-    books: &mut Books,
-    drawer: Drawer,
-    entry: &CashEntry,
-    entering: Entering,
-) {
+fn post(turn: &mut Turn<'_>, books: &mut Books, drawer: Drawer, entry: &CashEntry, entering: Entering) {
     let other = match drawer.append(turn, books, entry, entering) {
         CashKind::CashIn | CashKind::CashOut => LedgerAccount::CashInTransit,
         CashKind::Payout => LedgerAccount::PaidOuts,
@@ -184,7 +177,7 @@ impl Takings {
     /// written.
     pub fn enter(
         self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         books: &Books,
         origin: Origin,
         entering: Entering,

@@ -17,7 +17,8 @@ use crate::inventory::calendar::check_bounds;
 use crate::state::HOTELS;
 use crate::{access, clock, zone};
 
-pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay) -> Result<CashDay, Refusal> {
+#[group::handler]
+fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay) -> Result<CashDay, Refusal> {
     if !staff_may(caller, request.hotel, scope::BOOKS_READ) {
         access::require(caller, request.hotel, scope::BILLING_WRITE)?;
     }

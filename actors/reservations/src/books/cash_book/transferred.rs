@@ -4,11 +4,11 @@ use contracts::reservations::{
     CashEntry, CashKind, Figures, InvalidField, LedgerAccount, Origin, Subject, TransferredCashEntry,
 };
 use domain::HotelId;
-use group::{Turn, View};
+use group::View;
 
 use super::by_hand::is_reason;
 use super::{CASH, CASH_ENTRIES, DRAWERS, Drawer, post};
-use crate::Reservations;
+use crate::Turn;
 use crate::books::close::first_of_month;
 use crate::books::state::{BALANCES, BOOKS, JOURNAL, OPEN_DAYS};
 use crate::books::{Books, Dated, Entering};
@@ -25,10 +25,7 @@ pub(crate) fn read(view: &View<'_>, hotel: HotelId, number: u32) -> Option<Trans
 }
 
 /// Returns whether the entry is new. The caller has checked the bounds of its values.
-pub(crate) fn insert(
-    turn: &mut Turn<'_, Reservations>,
-    moved: TransferredCashEntry,
-) -> Result<bool, InvalidField> {
+pub(crate) fn insert(turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result<bool, InvalidField> {
     let entry = CashEntry { reversed_by: None, ..moved.entry };
     let mut books = Books::current(turn, entry.hotel);
     let known = turn.get(&CASH_ENTRIES, &books.cash_key(entry.number));
@@ -54,7 +51,7 @@ pub(crate) fn insert(
     Ok(is_new)
 }
 
-fn follows(turn: &Turn<'_, Reservations>, books: &Books, drawer: Drawer, entry: &CashEntry) -> bool {
+fn follows(turn: &Turn<'_>, books: &Books, drawer: Drawer, entry: &CashEntry) -> bool {
     let is_reversed = |number| {
         let found = turn.get(&CASH_ENTRIES, &books.cash_key(number));
         found.is_some_and(|found| found.is_reversible() && found.amount.wrapping_neg() == entry.amount)
@@ -69,7 +66,7 @@ fn follows(turn: &Turn<'_, Reservations>, books: &Books, drawer: Drawer, entry: 
 
 /// Ends an import, with its last entry or else when a day closes. If the journal has come without its closed days, or without the
 /// entries, an opening entry gives it the balance of the drawer. Entries that come later are set off in the same way.
-pub(crate) fn finish(turn: &mut Turn<'_, Reservations>, books: &mut Books) {
+pub(crate) fn finish(turn: &mut Turn<'_>, books: &mut Books) {
     let drawer = Drawer::of(turn, books);
     let is_awaited = books.is_restored && !turn.has(&DRAWERS, &(books.hotel, books.series));
     if !drawer.is_moving && !is_awaited {
@@ -84,13 +81,13 @@ pub(crate) fn finish(turn: &mut Turn<'_, Reservations>, books: &mut Books) {
 }
 
 /// The balance of the journal's cash account: that of the sealed rows, and the sums of the days that are not sealed.
-pub(super) fn journal_cash(turn: &Turn<'_, Reservations>, books: &Books) -> i64 {
+pub(super) fn journal_cash(turn: &Turn<'_>, books: &Books) -> i64 {
     journal_balance(turn, books, &CASH)
 }
 
 /// The balance of an account, with the days that are open.
 pub(super) fn journal_balance(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     books: &Books,
     account: &contracts::reservations::Measure,
 ) -> i64 {

@@ -6,34 +6,28 @@ use contracts::reservations::{
     Figures, GetSale, InvalidField, LedgerAccount, ListChangedSales, ListSales, Measure, Origin, PaymentKind,
     Refusal, RevenueKind, SALE_PAGE_MAX, Sale, SaleLine, SaleRefusal, Subject, WriteOffKind,
 };
-use contracts::scope;
 use domain::{HotelId, TaxKind};
-use group::{Turn, View};
-use protocol::Principal;
+use group::View;
 
 use super::state::{BOOKS, SALES, SALES_BY_CHANGE};
 use super::{Books, Dated, Entering};
-use crate::{Reservations, access};
+use crate::Turn;
 
-pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetSale) -> Result<Sale, Refusal> {
-    access::require(caller, request.hotel, scope::PAYMENTS_READ)?;
+#[group::handler]
+fn get(view: &View<'_>, request: &GetSale) -> Result<Sale, Refusal> {
     Ok(read(view, request.hotel, request.number).ok_or(SaleRefusal::NoSuchSale)?)
 }
 
-pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListSales) -> Result<Vec<Sale>, Refusal> {
-    access::require(caller, request.hotel, scope::PAYMENTS_READ)?;
+#[group::handler]
+fn list(view: &View<'_>, request: &ListSales) -> Result<Vec<Sale>, Refusal> {
     let Some(books) = view.get(&BOOKS, &request.hotel) else { return Ok(Vec::new()) };
     let before = books.sale_key(request.before.unwrap_or(u32::MAX));
     let earlier = view.scan_after(&SALES, &(books.hotel, books.series), &before, true);
     Ok(earlier.take((request.limit as usize).min(SALE_PAGE_MAX)).map(|(_, sale)| sale).collect())
 }
 
-pub(crate) fn list_changed(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListChangedSales,
-) -> Result<Vec<Sale>, Refusal> {
-    access::require(caller, request.hotel, scope::PAYMENTS_READ)?;
+#[group::handler]
+fn list_changed(view: &View<'_>, request: &ListChangedSales) -> Result<Vec<Sale>, Refusal> {
     let Some(books) = view.get(&BOOKS, &request.hotel) else { return Ok(Vec::new()) };
     let after = (books.hotel, books.series, request.after.0, request.after.1);
     let later = view.scan_after(&SALES_BY_CHANGE, &(books.hotel, books.series), &after, false);
@@ -51,7 +45,7 @@ pub(crate) fn last_number(view: &View<'_>, hotel: HotelId) -> u32 {
 }
 
 /// Adds a sale of another server, and returns whether it is new. The caller has checked the bounds of its values.
-pub(crate) fn import(turn: &mut Turn<'_, Reservations>, sale: &Sale) -> Result<bool, InvalidField> {
+pub(crate) fn import(turn: &mut Turn<'_>, sale: &Sale) -> Result<bool, InvalidField> {
     let mut books = Books::current(turn, sale.hotel);
     if let Some(known) = turn.get(&SALES, &books.sale_key(sale.number)) {
         // If they differ, staff has sold something here before the import.
@@ -78,13 +72,7 @@ impl Books {
     }
 
     /// Writes a sale, and enters the figures that it has gained.
-    fn store_sale(
-        &mut self,
-        turn: &mut Turn<'_, Reservations>,
-        sale: &Sale,
-        gained: Dated,
-        entering: Entering,
-    ) {
+    fn store_sale(&mut self, turn: &mut Turn<'_>, sale: &Sale, gained: Dated, entering: Entering) {
         turn.put(&SALES, &self.sale_key(sale.number), sale);
         self.last_sale = self.last_sale.max(sale.number);
         self.store(turn);

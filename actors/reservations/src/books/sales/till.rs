@@ -9,16 +9,16 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::text::is_line;
 use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, HotelId, Money};
-use group::Turn;
 use protocol::Timestamp;
 
 use super::figures;
 use crate::books::state::SALES;
 use crate::books::{Books, Dated, Entering};
 use crate::state::HOTELS;
-use crate::{Reservations, access, clock, events, money_log, zone};
+use crate::{Turn, access, clock, events, money_log, zone};
 
-pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordSale) -> Result<Sale, Refusal> {
+#[group::handler]
+fn record(turn: &mut Turn<'_>, request: RecordSale) -> Result<Sale, Refusal> {
     let RecordSale { hotel, lines, method } = request;
     let hotel = open(turn, hotel, scope::BILLING_WRITE)?;
     NotPayable::check_method(&hotel, method).map_err(Refusal::NotPayable)?;
@@ -51,7 +51,8 @@ pub(crate) fn record(turn: &mut Turn<'_, Reservations>, request: RecordSale) -> 
     Ok(sale)
 }
 
-pub(crate) fn reverse(turn: &mut Turn<'_, Reservations>, request: &ReverseSale) -> Result<Sale, Refusal> {
+#[group::handler]
+fn reverse(turn: &mut Turn<'_>, request: &ReverseSale) -> Result<Sale, Refusal> {
     let hotel = open(turn, request.hotel, scope::REFUNDS_WRITE)?;
     let mut books = Books::current(turn, hotel.id);
     let mut sale = turn.get(&SALES, &books.sale_key(request.number)).ok_or(SaleRefusal::NoSuchSale)?;
@@ -80,13 +81,13 @@ pub(crate) fn reverse(turn: &mut Turn<'_, Reservations>, request: &ReverseSale) 
     Ok(sale)
 }
 
-fn open(turn: &Turn<'_, Reservations>, hotel: HotelId, scope: &str) -> Result<Hotel, Refusal> {
+fn open(turn: &Turn<'_>, hotel: HotelId, scope: &str) -> Result<Hotel, Refusal> {
     access::require(turn.caller(), hotel, scope)?;
     Ok(turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel)
 }
 
 /// The time at the hotel, and its business date. On the day of an import, the open day is still that of the export.
-fn now(turn: &Turn<'_, Reservations>, hotel: &Hotel, books: &Books) -> (Timestamp, Date) {
+fn now(turn: &Turn<'_>, hotel: &Hotel, books: &Books) -> (Timestamp, Date) {
     let at = clock::now(turn, hotel.id);
     (at, hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), at).max(books.open_day))
 }
@@ -126,13 +127,7 @@ fn price(hotel: &Hotel, line: NewSaleLine, date: Date) -> Option<SaleLine> {
     })
 }
 
-fn publish(
-    turn: &mut Turn<'_, Reservations>,
-    kind: EventType,
-    series: u32,
-    sale: &Sale,
-    (at, date): (Timestamp, Date),
-) {
+fn publish(turn: &mut Turn<'_>, kind: EventType, series: u32, sale: &Sale, (at, date): (Timestamp, Date)) {
     let paid = Money::new(sale.paid(), sale.currency);
     let Sale { hotel, number, method, is_test, .. } = *sale;
     let object = EventObject::Sale { hotel, series, number, date, paid, method, is_test };

@@ -11,7 +11,6 @@ use contracts::reservations::{
     BooksHeader, ClosedDay, Figures, InvalidField, JournalRow, TEST_CLOCK_DAYS_MAX, TransferredBooks,
 };
 use domain::{Date, Hotel, HotelId};
-use group::Turn;
 
 use super::{ROWS_MAX, check};
 use crate::books::posted::PostedFigures;
@@ -20,14 +19,14 @@ use crate::books::{AT_ONCE, Books, corrections};
 use crate::state::RESERVATIONS;
 use crate::transfer::check::is_date;
 use crate::transfer::import::require;
-use crate::{Reservations, clock, zone};
+use crate::{Turn, clock, zone};
 
 /// The maximum age of an export, in days. The night audit must close each of them.
 const AGE_DAYS_MAX: i32 = 366;
 
 /// Returns whether the record is new.
 pub(crate) fn insert(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     part: TransferredBooks,
 ) -> Result<bool, InvalidField> {
@@ -42,12 +41,12 @@ pub(crate) fn insert(
 }
 
 /// Whether some of the export's closed days have yet to be imported.
-pub(crate) fn is_incomplete(turn: &Turn<'_, Reservations>, hotel: HotelId) -> bool {
+pub(crate) fn is_incomplete(turn: &Turn<'_>, hotel: HotelId) -> bool {
     turn.get(&BOOKS, &hotel).is_some_and(|books| books.restoring.is_some())
 }
 
 fn begin(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     known: Books,
     header: BooksHeader,
@@ -83,7 +82,7 @@ fn begin(
 }
 
 fn add_past_day(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     books: &Books,
     date: Date,
     figures: &Figures,
@@ -103,7 +102,7 @@ fn add_past_day(
 }
 
 fn add_rows(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     mut books: Books,
     date: Date,
     mut rows: Vec<JournalRow>,
@@ -144,11 +143,7 @@ fn add_rows(
     Ok(true)
 }
 
-fn add_day(
-    turn: &mut Turn<'_, Reservations>,
-    mut books: Books,
-    day: ClosedDay,
-) -> Result<bool, InvalidField> {
+fn add_day(turn: &mut Turn<'_>, mut books: Books, day: ClosedDay) -> Result<bool, InvalidField> {
     let key = books.day_key(day.seal.date);
     if let Some(known) = turn.get(&CLOSED_DAYS, &key) {
         return require(known == day, BooksInUse).map(|()| false);
@@ -172,7 +167,7 @@ fn add_day(
 /// Blocks postings to the export's next day while its rows are imported, as the night audit does while
 /// sealing a day. Returns `false` for a day that closed during the export: its entries are derived from the
 /// other records.
-fn enter_day(turn: &Turn<'_, Reservations>, books: &mut Books, date: Date) -> Result<bool, InvalidField> {
+fn enter_day(turn: &Turn<'_>, books: &mut Books, date: Date) -> Result<bool, InvalidField> {
     if books.restoring.is_none() {
         return require(books.is_restored, mismatch(books)).map(|()| false);
     }
@@ -196,7 +191,7 @@ const fn row_key(books: &Books, date: Date, row: &JournalRow) -> JournalKey {
     (books.hotel, books.series, date, id, number)
 }
 
-fn store(turn: &mut Turn<'_, Reservations>, mut books: Books) {
+fn store(turn: &mut Turn<'_>, mut books: Books) {
     books.restoring = books.restoring.filter(|open_day| books.sealing.date < *open_day);
     books.store(turn);
 }

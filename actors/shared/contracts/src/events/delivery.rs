@@ -88,7 +88,7 @@ pub struct Redeliver {
 
 /// Lists the deliveries to one of the caller's endpoints, newest event first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = DeliveryPage, route = Route::SINGLE, access = READERS)]
+#[request(reply = DeliveryPage, route = Route::SINGLE, access = READERS, heavy)]
 pub struct ListDeliveries {
     pub endpoint: EndpointId,
     /// Only deliveries of events before this one.

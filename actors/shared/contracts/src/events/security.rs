@@ -277,7 +277,7 @@ pub struct SecurityEntry {
 
 /// Lists entries, newest first. Only operators can leave out the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = SecurityPage, route = Route::SINGLE, access = crate::any_of!(STAFF_READ, CLUSTER_MANAGE))]
+#[request(reply = SecurityPage, route = Route::SINGLE, access = crate::any_of!(STAFF_READ, CLUSTER_MANAGE), heavy)]
 pub struct ListSecurityEntries {
     /// Only entries before this one; `None`: from the newest.
     pub before: Option<SecurityEntryId>,

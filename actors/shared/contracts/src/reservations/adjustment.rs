@@ -1,7 +1,7 @@
 //! Adjustments: the postings by which staff lowers a price, takes something back or pays money out. Managers review them by person.
 
 use domain::{Currency, Date, HotelId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Nights, Origin};
@@ -71,7 +71,7 @@ pub struct Adjustment {
 
 /// Reads one page of the adjustments of a period, by business date.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AdjustmentPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = AdjustmentPage, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct ListAdjustments {
     pub hotel: HotelId,
     /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).

@@ -16,8 +16,7 @@ use super::Nights;
 #[request(
     reply = Ari,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_READ).or_services(&["channels"]),
-)]
+    access = crate::any_of!(RATES_READ).or_services(&["channels"]), heavy)]
 pub struct GetAri {
     pub hotel: HotelId,
     pub room_type: RoomTypeId,

@@ -253,7 +253,7 @@ pub struct PutBlock {
 
 /// Puts the remaining rooms of a block back on sale before its cut-off. Its code stops working.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Block, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct ReleaseBlock {
     pub hotel: HotelId,
     pub block: BlockId,
@@ -273,7 +273,7 @@ pub struct ReplaceBlockLink {
 
 /// Reads how much a block can cost its organiser.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = BlockExposure, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = BlockExposure, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetBlockExposure {
     pub hotel: HotelId,
     pub block: BlockId,
@@ -299,7 +299,7 @@ pub struct GetBlock {
 
 /// Lists blocks, ordered by their last check-out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Block>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Vec<Block>, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListBlocks {
     pub hotel: HotelId,
     /// Only blocks whose last night is on or after this date.
@@ -316,7 +316,7 @@ pub struct ListBlocks {
 
 /// Lists blocks in the order of their last changes. A pick-up is a change too.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Block>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Vec<Block>, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListChangedBlocks {
     pub hotel: HotelId,
     /// As in [`ListBlocks`].
@@ -341,8 +341,7 @@ impl ListBlocks {
 #[request(
     reply = ReservationPage,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RESERVATIONS_READ),
-)]
+    access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListBlockReservations {
     pub hotel: HotelId,
     pub block: BlockId,
@@ -353,7 +352,7 @@ pub struct ListBlockReservations {
 
 /// Reads the rooms that all blocks [keep off sale](Block::blocked). The calendar counts them as taken.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = RoomNights, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RATES_READ))]
+#[request(reply = RoomNights, at = self.hotel, access = crate::any_of!(RATES_READ))]
 pub struct GetBlockedRooms {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -361,12 +360,7 @@ pub struct GetBlockedRooms {
 
 /// Reads the details of an open block that its guests may see.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = BlockInvitation,
-    route = Route::Slot(self.hotel.slot()),
-    // The code is the credential. It is too long to be guessed.
-    access = Access::ANYONE,
-)]
+#[request(reply = BlockInvitation, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct GetBlockInvitation {
     pub hotel: HotelId,
     pub code: String,

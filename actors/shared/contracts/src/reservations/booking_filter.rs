@@ -13,7 +13,7 @@ pub const LISTED_MAX: u32 = 500;
 /// Reads one page of a hotel's reservations that were ever confirmed, by check-in date or, with
 /// [`DateType::Booking`], by creation time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListHotelReservations {
     pub hotel: HotelId,
     pub filter: BookingFilter,

@@ -1,7 +1,7 @@
 //! The lists by which an accountant's program follows a hotel.
 
 use domain::{CompanyId, Currency, Date, HotelId, InvoiceId, ReservationId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{AccountEntry, FolioLine, Nights};
@@ -30,7 +30,7 @@ impl BooksFilter {
 /// Reads one page of the lines of all folios of a hotel: by date, or with `updated_since` in the order in which their reservations
 /// last changed. A line changes with the invoice that it is on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = FolioLinePage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = FolioLinePage, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct ListFolioLines {
     pub hotel: HotelId,
     pub filter: BooksFilter,
@@ -69,7 +69,7 @@ pub struct ListedLine {
 
 /// Reads one page of the entries that the accounts of all companies have in a period, by company and number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntryPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = AccountEntryPage, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct ListAccountEntries {
     pub hotel: HotelId,
     pub days: Nights,

@@ -1,7 +1,7 @@
 //! Rates, inventory and restrictions of single nights.
 
 use domain::{Date, DayRestrictions, Days, HotelId, RatePlanId, RoomTypeId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use crate::search::Night;
@@ -42,11 +42,7 @@ impl Nights {
 /// Sets rates, inventory or restrictions atomically. It is recorded as one change in the history, and emits
 /// one event of each kind per room type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = CalendarOutcome,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_WRITE),
-)]
+#[request(reply = CalendarOutcome, at = self.hotel, access = crate::any_of!(RATES_WRITE))]
 pub struct SetCalendar {
     pub hotel: HotelId,
     /// Where they overlap, the later one applies.
@@ -72,11 +68,7 @@ pub struct CalendarOutcome {
 
 /// Reads a number that grows whenever a hotel's prices, inventory or restrictions are set: in its calendars, or in the hotel itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = u32,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_READ),
-)]
+#[request(reply = u32, at = self.hotel, access = crate::any_of!(RATES_READ))]
 pub struct GetCalendarVersion {
     pub hotel: HotelId,
 }
@@ -169,11 +161,7 @@ impl From<DayRestrictions> for RestrictionsChange {
 
 /// Reads nights of a room type, for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<CalendarNight>,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_READ),
-)]
+#[request(reply = Vec<CalendarNight>, at = self.hotel, access = crate::any_of!(RATES_READ))]
 pub struct GetCalendar {
     pub hotel: HotelId,
     pub room_type: RoomTypeId,

@@ -1,7 +1,7 @@
 //! The history of a hotel's calendar changes, and undoing them.
 
 use domain::{HotelId, RoomTypeId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{CalendarEdit, Nights};
@@ -11,11 +11,7 @@ pub const CALENDAR_CHANGES_KEPT: u32 = 200;
 
 /// Reads the latest changes of a hotel's calendar, the newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<RecordedChange>,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_READ),
-)]
+#[request(reply = Vec<RecordedChange>, at = self.hotel, access = crate::any_of!(RATES_READ))]
 pub struct ListCalendarChanges {
     pub hotel: HotelId,
     /// At most [`CALENDAR_CHANGES_KEPT`].
@@ -42,11 +38,7 @@ pub struct RecordedChange {
 /// Restores the previous values of the nights in a change. Refused if a later change affects any of them. A
 /// retry has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(RATES_WRITE),
-)]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(RATES_WRITE))]
 pub struct UndoCalendarChange {
     pub hotel: HotelId,
     /// See [`RecordedChange::number`].

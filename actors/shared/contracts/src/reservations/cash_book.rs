@@ -145,8 +145,7 @@ pub struct ReverseCashEntry {
 #[request(
     reply = CashDay,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(BILLING_WRITE, BOOKS_READ),
-)]
+    access = crate::any_of!(BILLING_WRITE, BOOKS_READ), heavy)]
 pub struct GetCashDay {
     pub hotel: HotelId,
     /// `None` means the day of the entry `after`, or else the current business day.

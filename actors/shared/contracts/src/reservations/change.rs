@@ -14,7 +14,7 @@ use super::{Quote, Reservation, VisitorAddress};
 /// the rooms of both stays are held until then. If the hotel makes the change, the difference is due at the
 /// hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = ChangedReservation, on = self.reservation, access = OWNER_OR_STAFF, preview)]
 pub struct ChangeStay {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -29,6 +29,13 @@ pub struct ChangeStay {
     /// Keeps the total price of the nights unchanged; taxes follow the new stay. Only the hotel may set it,
     /// instead of `penalty`.
     pub keep_price: bool,
+}
+
+impl ChangeStay {
+    /// A change of any version to the offered stay, without a fee.
+    pub const fn new(reservation: ReservationId, quote: Quote) -> Self {
+        Self { reservation, expect: None, quote, penalty: None, address: None, keep_price: false }
+    }
 }
 
 /// The content of a sealed offer for a change ([`super::GetOffers::change_of`]). It is valid only for this
@@ -47,7 +54,7 @@ pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
 /// Adds rooms to a confirmed or checked-in reservation, for staff. The new rooms have their offer's prices
 /// and terms, and the existing ones are unchanged. It takes effect without waiting for a payment.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct AddStays {
     pub reservation: ReservationId,
     /// From an offer for a new booking at the same hotel.
@@ -65,16 +72,6 @@ impl std::fmt::Debug for AddStays {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("AddStays").field("reservation", &self.reservation).finish_non_exhaustive()
     }
-}
-
-/// Previews the result of [`ChangeStay`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = super::hold::READERS_AND_OWNERS)]
-pub struct PreviewChange {
-    pub reservation: ReservationId,
-    pub quote: Quote,
-    pub penalty: Option<Money>,
-    pub keep_price: bool,
 }
 
 /// Previews a change at a price that staff have agreed with the guest. To apply it, send [`ChangeStay`] with
@@ -119,7 +116,7 @@ impl AgreedPriceUnit {
 
 /// Withdraws a change that is awaiting payment. The original stay is kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF)]
 pub struct WithdrawChange {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.

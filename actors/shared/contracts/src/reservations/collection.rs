@@ -83,7 +83,7 @@ impl RequestReason {
 
 /// Emails the guest a payment link, for staff. Limited to one a minute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
 pub struct RequestPayment {
     pub reservation: ReservationId,
     /// Defaults to the amount previously requested, then the unpaid deposit, then the whole balance excluding
@@ -95,7 +95,7 @@ pub struct RequestPayment {
 
 /// Charges the saved card up to [`Reservation::chargeable`], for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
 pub struct RetryCharge {
     pub reservation: ReservationId,
     /// A part of the balance. `None`: as much of [`Reservation::overdue_at`] as can be charged.
@@ -106,7 +106,7 @@ pub struct RetryCharge {
 
 /// Waives [`Reservation::unpaid_fees`] by posting a negative fee to the folio, for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE))]
 pub struct WaiveFees {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.

@@ -308,7 +308,7 @@ pub struct CreateCompany {
 
 /// Replaces the details of a company. Its reservations and invoices keep their terms.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Company, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Company, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct UpdateCompany {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -327,7 +327,7 @@ pub struct GetCompany {
 
 /// Lists a hotel's companies by name, including those that are not [active](CompanyDetails::active).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Company>, route = Route::Slot(self.hotel.slot()), access = READERS)]
+#[request(reply = Vec<Company>, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
 pub struct ListCompanies {
     pub hotel: HotelId,
 }
@@ -338,7 +338,7 @@ pub struct ListCompanies {
 /// commission rate applies. Once a company has been invoiced for the reservation, it cannot be replaced until
 /// that invoice is cancelled, although `pays` can still change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct SetCompany {
     pub reservation: ReservationId,
     pub company: Option<CompanyId>,

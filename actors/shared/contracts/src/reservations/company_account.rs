@@ -219,7 +219,12 @@ impl super::Reservation {
 /// are more than [`INVOICED_BOOKINGS_MAX`] reservations, it covers the earliest: see
 /// [`InvoiceContent::has_more`](super::InvoiceContent::has_more).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = InvoiceStatus, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(
+    reply = InvoiceStatus,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(BILLING_WRITE),
+    preview,
+)]
 pub struct InvoiceCompany {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -290,7 +295,7 @@ pub struct GetAccountEntry {
 
 /// Reads the present state of a company's account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Account, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = Account, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetAccount {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -356,7 +361,7 @@ impl Ages {
 
 /// Reads the aged receivables of all of a hotel's companies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Receivables, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = Receivables, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetReceivables {
     pub hotel: HotelId,
 }
@@ -374,7 +379,7 @@ pub struct Receivables {
 
 /// Reads a company's statement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Statement, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = Statement, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetStatement {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -401,7 +406,7 @@ impl Statement {
 
 /// Reads the room nights that a company's guests stayed in a period, and the commission on them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Commission, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = Commission, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetCommission {
     pub hotel: HotelId,
     pub company: CompanyId,

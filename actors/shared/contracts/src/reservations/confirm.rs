@@ -2,7 +2,7 @@
 //! only a limited number of unpaid rooms.
 
 use domain::ReservationId;
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
@@ -12,7 +12,7 @@ use super::{Reservation, Status};
 /// [`Reservation::awaited`] gives the reason. A wrong code is not a refusal either, because the attempt has
 /// to be counted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF)]
 pub struct Confirm {
     pub reservation: ReservationId,
     /// The code from the guest's email. If a code is needed and this is `None`, one is emailed, at most once

@@ -156,7 +156,7 @@ impl ListedStay {
 
 /// Reads one list of a date, by check-in date and booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<ListedStay>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Vec<ListedStay>, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetDayList {
     pub hotel: HotelId,
     pub date: Date,
@@ -185,7 +185,7 @@ pub enum DayList {
 
 /// Reads the lists of a date and the night audit together, so that each reservation is read once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Day, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Day, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetDay {
     pub hotel: HotelId,
     pub date: Date,
@@ -208,8 +208,7 @@ pub struct Day {
 #[request(
     reply = FoundStays,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(FOLIO_WRITE, RESERVATIONS_READ),
-)]
+    access = crate::any_of!(FOLIO_WRITE, RESERVATIONS_READ), heavy)]
 pub struct ListStays {
     pub hotel: HotelId,
     pub status: StayStatus,
@@ -232,15 +231,14 @@ pub enum FoundStays {
 #[request(
     reply = Vec<super::StayProgress>,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(STAYS_READ, RESERVATIONS_READ),
-)]
+    access = crate::any_of!(STAYS_READ, RESERVATIONS_READ), heavy)]
 pub struct ListDoorAccess {
     pub hotel: HotelId,
 }
 
 /// Reads the reservations with a [payment request](Reservation::payment_request), by check-in date, on one page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = ReservationPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListPaymentRequests {
     pub hotel: HotelId,
 }

@@ -1,18 +1,14 @@
 //! The front desk: check-in, check-out, no-show, and undoing them.
 
 use domain::{Money, ReservationId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
 
 /// Front desk: the guest arrived.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct CheckIn {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.
@@ -24,11 +20,7 @@ pub struct CheckIn {
 /// Front desk: the guest departed. Any remaining nights are released and taken off the folio, and incur a
 /// fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct CheckOut {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.
@@ -44,24 +36,9 @@ pub struct CheckOut {
     pub expect: Option<u32>,
 }
 
-/// Reads a reservation as it would be after this check-out.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.check_out.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
-pub struct PreviewCheckOut {
-    pub check_out: CheckOut,
-}
-
 /// Front desk: the guest did not arrive.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct NoShow {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.
@@ -84,11 +61,7 @@ pub enum DeskAction {
 /// If one action on several stays changed charges of the whole booking, such as a discount, it is undone for
 /// all of those stays together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct Undo {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.

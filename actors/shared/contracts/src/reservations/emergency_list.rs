@@ -1,14 +1,14 @@
 //! The emergency list: the guests, rooms and balances with which a hotel can work while its server is down.
 
 use domain::HotelId;
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use crate::pdf::{self, RenderDocument};
 
 /// Reads the emergency list as of now.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = EmergencyList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = EmergencyList, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetEmergencyList {
     pub hotel: HotelId,
     /// A tag of BCP 47. `None`: the hotel's language.

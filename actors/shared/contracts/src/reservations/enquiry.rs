@@ -106,7 +106,7 @@ pub struct SentEnquiry {
 
 /// Deletes enquiries without an answer. Those that are gone already are ignored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct DismissEnquiries {
     pub hotel: HotelId,
     /// Only the first [`ENQUIRIES_MAX`] are read.
@@ -115,7 +115,7 @@ pub struct DismissEnquiries {
 
 /// Reads an enquiry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Enquiry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Enquiry, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetEnquiry {
     pub hotel: HotelId,
     pub enquiry: EnquiryId,
@@ -123,7 +123,7 @@ pub struct GetEnquiry {
 
 /// Reads one page of a hotel's enquiries, the oldest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Enquiry>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Vec<Enquiry>, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListEnquiries {
     pub hotel: HotelId,
     pub after: Option<EnquiryId>,

@@ -191,7 +191,7 @@ pub struct GetChannelReservation {
 
 /// Checks each reservation of a [`RecordReservations`], and changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
+#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE), heavy)]
 pub struct PreviewRecording {
     pub record: RecordReservations,
 }

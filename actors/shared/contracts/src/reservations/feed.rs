@@ -64,7 +64,7 @@ pub struct ForgetFeed {
 
 /// Lists the closures that include any of these nights, by feed and first night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Closure>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ))]
+#[request(reply = Vec<Closure>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ), heavy)]
 pub struct ListClosures {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -101,7 +101,7 @@ pub struct ClosureStay {
 /// Creates a portal reservation from nights of a closure. The guest name is the portal's name until staff
 /// enter another.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct BookClosure {
     pub hotel: HotelId,
     pub feed: FeedId,
@@ -149,7 +149,7 @@ impl FeedTaskKind {
 
 /// Dismisses a feed's tasks after staff have checked them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct DismissFeedTasks {
     pub hotel: HotelId,
     pub feed: FeedId,
@@ -165,7 +165,7 @@ pub struct ReplaceFeedKey {
 
 /// Reads the secret in the address of a room's own feed, for managers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = FeedKey, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_READ))]
+#[request(reply = FeedKey, at = self.hotel, access = crate::any_of!(FEEDS_READ))]
 pub struct GetFeedKey {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -187,7 +187,7 @@ impl FeedKey {
 
 /// Reads the periods in which a room cannot be sold, for whoever has the secret of its feed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = BusyPeriods, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
+#[request(reply = BusyPeriods, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE, heavy)]
 pub struct ListBusyPeriods {
     pub hotel: HotelId,
     pub room: RoomId,

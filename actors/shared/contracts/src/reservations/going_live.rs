@@ -22,7 +22,7 @@ pub struct SetBankMode {
 
 /// Previews the test bookings and demo hotels that [`SetBankMode`] would end. Sent to every shard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Rehearsal, route = Route::AllShards, access = Access::scopes(&[scope::CLUSTER_MANAGE]).or_services(&["payments"]))]
+#[request(reply = Rehearsal, route = Route::AllShards, access = Access::scopes(&[scope::CLUSTER_MANAGE]).or_services(&["payments"]), heavy)]
 pub struct GetRehearsal;
 
 /// The test bookings and demo hotels of a shard.

@@ -62,7 +62,7 @@ pub struct PreparedRefund {
 
 /// Makes the choice for the [unexplained](super::ReceivedPayment::unexplained) refunds of a payment. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE))]
 pub struct ExplainRefund {
     pub reservation: ReservationId,
     pub payment: PaymentId,

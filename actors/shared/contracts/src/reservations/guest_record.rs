@@ -264,7 +264,7 @@ pub struct ListGuestReservations {
 /// Searches for guests, or lists all by name. Matches on a booking number, a reference or an occupied room
 /// come first, then matches on the name, then all others.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS)]
+#[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
 pub struct ListGuests {
     pub hotel: HotelId,
     /// The search text: the start of words in a name or postal address; a phone number or its start; an email
@@ -281,7 +281,7 @@ pub struct ListGuests {
 
 /// Lists guests in the order of their last changes, with those whose records were removed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<ChangedGuest>, route = Route::Slot(self.hotel.slot()), access = READERS)]
+#[request(reply = Vec<ChangedGuest>, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
 pub struct ListChangedGuests {
     pub hotel: HotelId,
     /// The time and the id of the previous page's last guest. The first page has the id 0.

@@ -1,14 +1,14 @@
 //! The people in each room, for housekeeping and the kitchen.
 
 use domain::{Date, HotelId, MealPlan, RoomId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{Occupant, StayStatus};
 
 /// Reads the stays that include a night, whether or not their guests have arrived.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<HeadCount>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ))]
+#[request(reply = Vec<HeadCount>, at = self.hotel, access = crate::any_of!(ROOMS_READ), heavy)]
 pub struct ListHeadCounts {
     pub hotel: HotelId,
     pub night: Date,

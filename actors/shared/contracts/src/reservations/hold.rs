@@ -4,7 +4,7 @@ use domain::{Money, ReservationId};
 use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{ChangedReservation, DetailsChange, Guest, GuestDetails, Quote, Reservation, StayChange};
+use super::{ChangedReservation, DetailsChange, Guest, GuestDetails, Quote, Reservation};
 use crate::scope;
 
 /// Holds rooms for every night of a stay, or for none.
@@ -68,7 +68,7 @@ pub fn is_visitor(subject: &str) -> bool {
 
 /// Changes the guest, guest details or special requests: all of them, or none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF)]
 pub struct UpdateReservation {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -98,7 +98,7 @@ impl UpdateReservation {
 /// Cancels a reservation. A guest or partner pays the fee that the cancellation policy sets; when the hotel cancels, everything
 /// is refunded unless it sets a fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF)]
 pub struct Cancel {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -113,7 +113,7 @@ pub struct Cancel {
 /// immediately, and per-person extras are reduced to the remaining guests. After check-in, staff can still
 /// cancel a room that has no past nights.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = ChangedReservation, on = self.reservation, access = OWNER_OR_STAFF, preview)]
 pub struct CancelRoom {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -124,13 +124,6 @@ pub struct CancelRoom {
     pub penalty: Option<Money>,
     /// See [`Cancel::refunds_at_day_end`].
     pub refunds_at_day_end: bool,
-}
-
-/// Previews the result of [`CancelRoom`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = StayChange, route = Route::Slot(self.cancel.reservation.slot()), access = READERS_AND_OWNERS)]
-pub struct PreviewCancelRoom {
-    pub cancel: CancelRoom,
 }
 
 /// Callers who may change a reservation. The service then checks that they own it or work at its hotel.
@@ -154,7 +147,7 @@ pub struct GetReservation {
 
 /// Reads the reservations of a hotel that a list refers to. Those that [`GetReservation`] would refuse are left out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Reservation>, route = Route::Slot(self.hotel.slot()), access = READERS_AND_OWNERS)]
+#[request(reply = Vec<Reservation>, route = Route::Slot(self.hotel.slot()), access = READERS_AND_OWNERS, heavy)]
 pub struct GetReservations {
     pub hotel: domain::HotelId,
     /// Only the first [`Self::IDS_MAX`] are read.
@@ -168,12 +161,7 @@ impl GetReservations {
 
 /// Reads one reservation by the secret link that was mailed to its guest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    // The tag is the credential.
-    access = Access::ANYONE,
-)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::ANYONE)]
 pub struct GetReservationByLink {
     pub reservation: ReservationId,
     /// The link's tag, see [`BookingLink`](super::BookingLink).

@@ -46,11 +46,7 @@ pub struct PutHotel {
 
 /// Adds a room type to a hotel.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ManagedHotel,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(HOTEL_WRITE),
-)]
+#[request(reply = ManagedHotel, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct AddRoomType {
     pub hotel: HotelId,
     /// Its ids are replaced if they are in use under earlier names or references.
@@ -116,11 +112,7 @@ pub struct FeaturesInUse {
 
 /// Reads the hotels that the caller manages, in the order of their ids. Each shard returns its part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<ManagedHotel>,
-    route = Route::AllShards,
-    access = crate::any_of!(HOTEL_READ),
-)]
+#[request(reply = Vec<ManagedHotel>, route = Route::AllShards, access = crate::any_of!(HOTEL_READ))]
 pub struct ListManagedHotels {
     /// Only hotels with an id after this one.
     pub after: Option<HotelId>,

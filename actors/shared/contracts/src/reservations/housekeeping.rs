@@ -49,7 +49,7 @@ pub struct CloseFault {
 
 /// Reads the stays to which a room's minibar can be posted: of guests who are in it, or have left it today. The earliest is first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<MinibarStay>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = Vec<MinibarStay>, at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct GetMinibar {
     pub hotel: HotelId,
     pub room: RoomId,

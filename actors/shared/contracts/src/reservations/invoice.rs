@@ -364,7 +364,7 @@ impl InvoiceStatus {
 /// [simplified](InvoiceForm::Simplified) invoices that include these charges are cancelled first. A company
 /// is [invoiced on its account](super::InvoiceCompany) instead.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = InvoiceStatus, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
     /// An empty buyer, the default, gives a simplified invoice.
@@ -415,8 +415,7 @@ pub struct InvoiceOriginal {
 #[request(
     reply = Vec<InvoiceOriginal>,
     route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(INVOICES_READ).or_services(&["reservations"]),
-)]
+    access = crate::any_of!(INVOICES_READ).or_services(&["reservations"]), heavy)]
 pub struct ListInvoiceOriginals {
     pub hotel: HotelId,
     pub first: u64,
@@ -426,7 +425,7 @@ pub struct ListInvoiceOriginals {
 /// Appends documents issued by another server to a hotel's hash chain, all or none. Their reservations must
 /// already be imported. Existing documents are skipped.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(IMPORTS_WRITE))]
 pub struct ImportInvoices {
     pub hotel: HotelId,
     /// In order of issue.
@@ -458,7 +457,7 @@ pub struct ListReservationInvoices {
 
 /// Reads the invoices and credit notes of a hotel, the newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<InvoiceStatus>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = Vec<InvoiceStatus>, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct ListInvoices {
     pub hotel: HotelId,
     /// Only those before this [`InvoiceContent::sequence`].

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::text::is_space;
 use domain::{CompanyId, Date, HotelId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -24,7 +24,7 @@ const ENDED: Date = Date(i32::MIN);
 /// Reads one page of a hotel's reservations that [lack an invoice](Reservation::missing_invoices) for a day that is over, the oldest
 /// first. It is empty while the hotel's invoices are off.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = ReservationPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct ListMissingInvoices {
     pub hotel: HotelId,
     pub after: Option<Position>,

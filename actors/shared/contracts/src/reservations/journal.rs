@@ -287,7 +287,7 @@ pub struct BooksStatus {
 
 /// Reads one page of the entries of closed days, in the order of their [positions](JournalPosition).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = JournalPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = JournalPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetJournal {
     pub hotel: HotelId,
     pub days: Nights,
@@ -308,7 +308,7 @@ pub struct JournalPage {
 
 /// Reads the closed days of a period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ClosedDays, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = ClosedDays, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct ListClosedDays {
     pub hotel: HotelId,
     /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
@@ -335,7 +335,7 @@ pub struct DaySeal {
 
 /// Reads the next part of the bytes that the hashes of closed days cover. Only a closed day has any.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = DayChainPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = DayChainPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetDayChain {
     pub hotel: HotelId,
     pub days: Nights,
@@ -356,7 +356,7 @@ pub struct DayChainPage {
 
 /// Reads the balances at the end of a day. For the open day or a later one, they are those of the open day so far.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Balances, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+#[request(reply = Balances, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetBalances {
     pub hotel: HotelId,
     pub date: Date,

@@ -70,11 +70,7 @@ pub fn booking_path(reservation: ReservationId) -> String {
 
 /// Makes the current link invalid, and mails the guest a new one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = super::hold::OWNER_OR_STAFF,
-)]
+#[request(reply = Reservation, on = self.reservation, access = super::hold::OWNER_OR_STAFF)]
 pub struct SendLink {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -83,11 +79,7 @@ pub struct SendLink {
 
 /// Makes the current link invalid. The next mail to the guest contains the next one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = super::hold::OWNER_OR_STAFF,
-)]
+#[request(reply = Reservation, on = self.reservation, access = super::hold::OWNER_OR_STAFF)]
 pub struct RevokeLinks {
     pub reservation: ReservationId,
     /// The version that the reservation must have.

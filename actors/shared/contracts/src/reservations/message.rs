@@ -20,11 +20,7 @@ pub type MessageText = input::Lines<0, MESSAGE_CHARS_MAX>;
 
 /// Mails a text, an invoice or both, and appends the message to [`Correspondence::messages`](super::Correspondence::messages). The mail has no secret link.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct SendMessage {
     pub reservation: ReservationId,
     /// Defaults to the address of the invoice's payer or, if there is no invoice, the guest's.
@@ -40,7 +36,7 @@ pub struct SendMessage {
 
 /// Mails the hotel's text on keys and door codes now, whether or not the stay is paid, and also if it was mailed before.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = (), on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct SendKeys {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.

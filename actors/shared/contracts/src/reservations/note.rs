@@ -15,11 +15,7 @@ pub type NoteText = input::Lines<1, NOTE_CHARS_MAX>;
 /// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing. The reply is its position in
 /// [`ListNotes`], which never changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(
-    reply = u32,
-    route = Route::Slot(self.reservation.slot()),
-    access = crate::any_of!(DESK_WRITE),
-)]
+#[request(reply = u32, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct AddNote {
     pub reservation: ReservationId,
     /// 1 to [`NOTE_CHARS_MAX`] characters.

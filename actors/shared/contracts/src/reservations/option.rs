@@ -5,7 +5,7 @@
 //! releases it.
 
 use domain::{Date, HotelId, ReservationId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{Position, Reservation, ReservationPage, State};
@@ -13,7 +13,7 @@ use super::{Position, Reservation, ReservationPage, State};
 /// Changes the last day of an open option and resends its offer, or changes the due date of an unpaid
 /// deposit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct ExtendDeadline {
     pub reservation: ReservationId,
     pub deadline: Deadline,
@@ -34,7 +34,7 @@ pub enum Deadline {
 
 /// Reads one page of a hotel's reservations with a deadline, the earliest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = ReservationPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct ListDeadlines {
     pub hotel: HotelId,
     pub deadline: Deadline,

@@ -37,7 +37,7 @@ pub struct DismissChannelBooking {
 
 /// Finds out which of a channel manager's bookings the hotel has already. It changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = BookingPreview, route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]))]
+#[request(reply = BookingPreview, route = Route::Slot(self.hotel.slot()), access = Access::services(&["channels"]), heavy)]
 pub struct PreviewChannelBookings {
     pub hotel: HotelId,
     /// One page of them.

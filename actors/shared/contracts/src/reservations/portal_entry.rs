@@ -2,7 +2,7 @@
 
 use domain::{Money, ReservationId};
 use input::{Input, Text};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Source};
@@ -29,7 +29,7 @@ pub struct PortalEntry {
 /// Gives a reservation its portal and number, or corrects them, while it [has no fixed source](Reservation::may_set_portal). Its rooms
 /// and prices stay, and a deposit is no longer asked for. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct SetPortal {
     pub reservation: ReservationId,
     /// `None` makes it a booking of the front desk again, if it was one.

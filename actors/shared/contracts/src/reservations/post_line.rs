@@ -19,7 +19,7 @@ pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
 /// guests; the front desk can also post before arrival and after departure. A cancelled or no-show stay
 /// cannot be charged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE))]
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
@@ -96,7 +96,7 @@ pub struct GetFolioLine {
 
 /// Reverses a line that [is reversible](super::FolioLine::is_reversible), and returns the reversing line. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
     /// The line number. A charge that was moved to another payer can be identified by any of its numbers.

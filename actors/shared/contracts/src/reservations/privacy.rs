@@ -9,7 +9,7 @@ use crate::privacy::{AddressHash, COLLECTORS, Retention, Scanned};
 
 /// Finds the reservations of a shard that have or had an address, or that an account owns.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Scanned<GuestReservation>, route = Route::Slot(self.slot), access = COLLECTORS)]
+#[request(reply = Scanned<GuestReservation>, route = Route::Slot(self.slot), access = COLLECTORS, heavy)]
 pub struct FindGuestReservations {
     /// Any slot of the shard.
     pub slot: Slot,
@@ -101,7 +101,7 @@ pub enum ErasureObstacle {
 
 /// Lists the reservations and guest records of a shard with personal data whose retention period is over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = PastRetention, route = Route::Slot(self.slot), access = COLLECTORS)]
+#[request(reply = PastRetention, route = Route::Slot(self.slot), access = COLLECTORS, heavy)]
 pub struct ListPastRetention {
     /// Any slot of the shard.
     pub slot: Slot,

@@ -318,7 +318,7 @@ impl Reservation {
 /// Stores or replaces the registration for one stay of a confirmed reservation. Guests can do so until
 /// check-in, and staff afterwards too.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::hold::OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = super::hold::OWNER_OR_STAFF)]
 pub struct Register {
     pub reservation: ReservationId,
     /// The number of the stay.
@@ -356,7 +356,7 @@ pub struct RegistrationForms {
 
 /// Reads the entries of a hotel with an arrival in a period, in the order of their positions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<RegisterEntry>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE, EXPORTS_READ))]
+#[request(reply = Vec<RegisterEntry>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE, EXPORTS_READ), heavy)]
 pub struct ListRegister {
     pub hotel: HotelId,
     pub arrivals: Nights,

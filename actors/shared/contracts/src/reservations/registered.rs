@@ -2,7 +2,7 @@
 
 use domain::text::lower_case;
 use domain::{Date, GuestId, HotelId, ReservationId};
-use protocol::{Request, Route, codec};
+use protocol::{Request, codec};
 use serde::{Deserialize, Serialize};
 
 use super::{RegisteredPerson, Registration};
@@ -37,7 +37,7 @@ impl Registration {
 /// Finds people in a hotel's guest register by name, in the order of their ids. If each word begins thousands of names, only
 /// some of them are found.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = RegisteredPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = RegisteredPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct FindRegistered {
     pub hotel: HotelId,
     /// The beginnings of words of the name.

@@ -1,7 +1,7 @@
 //! Takes a cancellation back.
 
 use domain::ReservationId;
-use protocol::{Personal, Request, Route};
+use protocol::{Personal, Request};
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, TimelineEvent};
@@ -16,7 +16,7 @@ pub const REINSTATEMENTS_MAX: u32 = 10;
 /// back is due again, and is never collected automatically. A guest or partner who has cancelled has withdrawn the
 /// [mandate](super::Mandate) of the saved card, so the rest is then requested by a payment link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct Reinstate {
     pub reservation: ReservationId,
     /// At most [`REASON_CHARS_MAX`](super::REASON_CHARS_MAX) characters. It is kept as a note.
@@ -27,7 +27,7 @@ pub struct Reinstate {
 
 /// [`Reinstate`] for one room that was cancelled alone, while the others are confirmed or in house. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct ReinstateRoom {
     pub reservation: ReservationId,
     /// The number of the stay.

@@ -1,7 +1,7 @@
 //! Reports, and the night audit. Amounts are in minor units of the hotel's currency.
 
 use domain::{Date, HotelId, Percent, ReservationId, RoomTypeId, TaxKind};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{BooksStatus, Nights};
@@ -12,7 +12,7 @@ pub const PICK_UP_DAYS: i64 = 7;
 
 /// Reads the figures of a period, and those of the same dates a year before.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Comparison, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REPORTS_READ))]
+#[request(reply = Comparison, at = self.hotel, access = crate::any_of!(REPORTS_READ), heavy)]
 pub struct GetReport {
     pub hotel: HotelId,
     /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
@@ -209,7 +209,7 @@ impl PaymentKind {
 /// Reads the open tasks for staff from past business days. Days close automatically, at the time that the
 /// hotel has set.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = NightAudit, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = NightAudit, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetNightAudit {
     pub hotel: HotelId,
 }

@@ -1,7 +1,7 @@
 //! The review that a guest writes after a stay.
 
 use domain::{Date, ReservationId};
-use protocol::{Personal, Request, Route};
+use protocol::{Personal, Request};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
@@ -11,7 +11,7 @@ use crate::search::ReviewText;
 /// Reviews a stay. Only a caller with the guest's rights can do so, and only once. `search` publishes the
 /// review after an operator approves it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+#[request(reply = (), on = self.reservation, access = OWNER_OR_STAFF)]
 pub struct ReviewStay {
     pub reservation: ReservationId,
     pub content: ReviewText,

@@ -159,7 +159,7 @@ impl RoomStatus {
 
 /// Reads the numbered rooms of a hotel, by number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<RoomStatus>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ, IMPORTS_WRITE))]
+#[request(reply = Vec<RoomStatus>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ, IMPORTS_WRITE), heavy)]
 pub struct ListRooms {
     pub hotel: HotelId,
 }
@@ -202,7 +202,7 @@ impl RoomSelection {
 
 /// Adds rooms, all or none, and assigns them to stays that have no room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Room>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = Vec<Room>, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct AddRooms {
     pub hotel: HotelId,
     /// The number and the type of each.

@@ -1,7 +1,7 @@
 //! Rooming lists: the guests of a block, each of whom gets a reservation.
 
 use domain::{BlockId, Date, HotelId, ReservationId, RoomTypeId};
-use protocol::{Personal, Request, Route};
+use protocol::{Personal, Request};
 use serde::{Deserialize, Serialize};
 
 use super::{BookForGuest, Guest, Refusal};
@@ -31,7 +31,7 @@ impl std::fmt::Debug for RoomingLine {
 
 /// Prices the lines of a rooming list in order, each against the rooms left by the previous lines.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = PricedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = PricedRoomingList, at = self.hotel, access = crate::any_of!(DESK_WRITE), heavy)]
 pub struct PriceRoomingList {
     pub hotel: HotelId,
     pub block: BlockId,
@@ -49,7 +49,7 @@ pub struct PricedRoomingList {
 
 /// Makes all these bookings, or none. [`Refusal::InLine`] names the first that is refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = BookedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = BookedRoomingList, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct BookRoomingList {
     pub hotel: HotelId,
     pub block: BlockId,

@@ -147,7 +147,7 @@ pub struct ReverseSale {
 
 /// Reads a sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Sale, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
+#[request(reply = Sale, at = self.hotel, access = crate::any_of!(PAYMENTS_READ))]
 pub struct GetSale {
     pub hotel: HotelId,
     pub number: u32,
@@ -155,7 +155,7 @@ pub struct GetSale {
 
 /// Reads one page of a hotel's sales, in the order of their last changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Sale>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
+#[request(reply = Vec<Sale>, at = self.hotel, access = crate::any_of!(PAYMENTS_READ), heavy)]
 pub struct ListChangedSales {
     pub hotel: HotelId,
     /// Only those after this [`Sale::updated_at`] and number.
@@ -166,7 +166,7 @@ pub struct ListChangedSales {
 
 /// Reads one page of a hotel's sales, the latest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Sale>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(PAYMENTS_READ))]
+#[request(reply = Vec<Sale>, at = self.hotel, access = crate::any_of!(PAYMENTS_READ), heavy)]
 pub struct ListSales {
     pub hotel: HotelId,
     /// Only those with a lower number.

@@ -2,7 +2,7 @@
 
 use domain::{HotelId, ReservationId};
 use input::{Input, List};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 /// The most bookings that one [`SurgeReview`] cancels, and the most that it keeps.
@@ -10,7 +10,7 @@ pub const SURGE_REVIEW_MAX: usize = 100;
 
 /// Decides about bookings of a surge. Those that are no longer part of it, for example because they were paid, stay as they are.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct ReviewSurge {
     pub hotel: HotelId,
     pub review: SurgeReview,

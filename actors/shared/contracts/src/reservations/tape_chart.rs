@@ -11,7 +11,7 @@ pub const CHART_NIGHTS_MAX: i32 = 62;
 
 /// Reads the rooms of a hotel with their stays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetTapeChart {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -19,7 +19,7 @@ pub struct GetTapeChart {
 
 /// As [`GetTapeChart`], but reads only some rows of the chart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetChartRows {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -97,7 +97,7 @@ pub struct ChartChanges {
 
 /// Puts a stay into a room, and locks it there. A room of another type is an upgrade at the same price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
 pub struct AssignRoom {
     pub reservation: ReservationId,
     /// The version that the reservation must have.

@@ -12,8 +12,7 @@ pub const RETAXED_SHOWN: usize = 50;
 #[request(
     reply = TaxPreview,
     route = Route::Slot(self.hotel.id.slot()),
-    access = crate::any_of!(HOTEL_WRITE),
-)]
+    access = crate::any_of!(HOTEL_WRITE), heavy)]
 pub struct PreviewTaxes {
     pub hotel: Box<Hotel>,
 }
@@ -42,11 +41,7 @@ pub struct RetaxedReservation {
 
 /// Reads how far the latest change of a hotel's taxes has been applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = TaxProgress,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(HOTEL_READ),
-)]
+#[request(reply = TaxProgress, at = self.hotel, access = crate::any_of!(HOTEL_READ), heavy)]
 pub struct GetTaxProgress {
     pub hotel: HotelId,
 }

@@ -9,7 +9,7 @@ pub const TEST_CLOCK_DAYS_MAX: u32 = 730;
 
 /// Gives a hotel a test clock. It follows the server's time until it is advanced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = TestClock, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct CreateTestClock {
     pub hotel: HotelId,
     /// Advances it as [`AdvanceTestClock`] does. In a hotel with many reservations, it first takes over their timers in several turns.
@@ -39,7 +39,7 @@ pub struct DeleteTestClock {
 
 /// Reads the test clock of a hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_READ))]
+#[request(reply = TestClock, at = self.hotel, access = crate::any_of!(HOTEL_READ))]
 pub struct GetTestClock {
     pub hotel: HotelId,
 }

@@ -2,7 +2,7 @@
 //! recalculated.
 
 use domain::{Currency, Date, HotelId, RoomTypeId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{AccountEntry, Block, Company, GuestRecord, Imported, Registration, Reservation};
@@ -90,7 +90,7 @@ pub type RecordPosition = (u8, Date, u128, u32);
 
 /// Reads one page of a hotel's records, in an order in which they can be imported. The caller adds the reviews.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = RecordPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(EXPORTS_READ))]
+#[request(reply = RecordPage, at = self.hotel, access = crate::any_of!(EXPORTS_READ), heavy)]
 pub struct ExportRecords {
     pub hotel: HotelId,
     pub after: Option<RecordPosition>,
@@ -108,7 +108,7 @@ pub struct RecordPage {
 /// Imports exported records with their ids, all or none. Existing records are skipped. Availability is not
 /// enforced, and no emails are sent.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Imported, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
+#[request(reply = Imported, at = self.hotel, access = crate::any_of!(IMPORTS_WRITE))]
 pub struct ImportRecords {
     pub hotel: HotelId,
     /// At most [`MOVED_RECORDS_MAX`].

@@ -116,7 +116,7 @@ pub struct Erase {
 
 /// Lists the erasures of the last [`Erasure::KEPT_DAYS`], by which each node deletes its mail files.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Erasure>, route = Route::SINGLE, access = COLLECTORS)]
+#[request(reply = Vec<Erasure>, route = Route::SINGLE, access = COLLECTORS, heavy)]
 pub struct ListErasures;
 
 /// An erasure that has happened.
@@ -137,7 +137,7 @@ impl Erasure {
 
 /// Lists the unverified accounts whose retention period is over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Scanned<UserId>, route = Route::SINGLE, access = COLLECTORS)]
+#[request(reply = Scanned<UserId>, route = Route::SINGLE, access = COLLECTORS, heavy)]
 pub struct ListUnverified {
     pub retention: Retention,
     pub after: Option<u128>,

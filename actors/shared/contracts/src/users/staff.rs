@@ -61,7 +61,7 @@ pub struct InvitationLink {
 
 /// Reads the invitation of a link.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = OpenInvitation, route = Route::SINGLE, access = Access::services(&["ui"]))]
+#[request(reply = OpenInvitation, route = Route::SINGLE, access = Access::services(&["ui"]), heavy)]
 pub struct GetInvitation {
     pub link: InvitationLink,
 }
@@ -160,7 +160,7 @@ pub enum ManagerAlert {
 
 /// Reads the staff of a hotel and its invitations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Staff, route = Route::SINGLE, access = crate::any_of!(STAFF_READ))]
+#[request(reply = Staff, route = Route::SINGLE, access = crate::any_of!(STAFF_READ), heavy)]
 pub struct ListStaff {
     pub hotel: HotelId,
 }

@@ -1,6 +1,6 @@
 //! Staff cancels a booking or one of its rooms, and chooses the fee.
 
-use contracts::reservations::{Cancel, CancelRoom, PreviewCancelRoom, Status};
+use contracts::reservations::{Cancel, CancelRoom, Status};
 use domain::Money;
 use domain::input::Amount;
 use input::Input;
@@ -73,8 +73,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             penalty: None,
             refunds_at_day_end: false,
         };
-        let change = match context.attempt(&desk.call, PreviewCancelRoom { cancel }).await? {
-            Ok(change) => change,
+        let change = match context.preview(&desk.call, cancel).await? {
+            Ok(cancelled) => cancelled.change,
             Err(refusal) => {
                 let why = words::refusal(&context, &refusal);
                 return Ok(context.redirect_with(&link.booking, "failed", why));

@@ -1,6 +1,6 @@
 //! An early departure: its fees to choose from, each with the amount that it leaves to pay or to refund.
 
-use contracts::reservations::{CheckOut, FolioItem, Payer, PreviewCheckOut, Reservation, Stay, StayState};
+use contracts::reservations::{CheckOut, FolioItem, Payer, Reservation, Stay, StayState};
 use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -63,7 +63,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         }
         let penalty = fee.map(|fee| Money::new(fee, reservation.currency));
         let check_out = CheckOut { stay: link.stay, penalty, ..CheckOut::all(reservation.id) };
-        let after = match context.attempt(&desk.call, PreviewCheckOut { check_out }).await? {
+        let after = match context.preview(&desk.call, check_out).await? {
             Ok(after) => after,
             // Such as a fee above the amount that may be kept.
             Err(_) if fee.is_some() => continue,

@@ -149,12 +149,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     match change.as_ref().filter(|_| is_submitted) {
         Some(change) if key(change) == form.value.shown => {
             let command = ChangeStay {
-                reservation: reservation.id,
                 expect: Some(reservation.version),
-                quote: change.quote.clone(),
-                penalty: None,
-                address: None,
-                keep_price: false,
+                ..ChangeStay::new(reservation.id, change.quote.clone())
             };
             let result = context.client().call(&desk.call, command).await;
             if outcome(&context, &mut form, result)?.is_some() {

@@ -4,7 +4,7 @@
 
 use contracts::reservations::{
     AddStays, AgreedPrice, AgreedPriceUnit, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer,
-    PreviewChange, PreviewPrice, Quote, ROOMS_MAX, Refusal, Status,
+    PreviewPrice, Quote, ROOMS_MAX, Refusal, Status,
 };
 use domain::input::Amount;
 use domain::{Date, RatePlanId, RoomId, RoomTypeId, StayDates};
@@ -280,9 +280,9 @@ async fn row(
         }
         (Some(id), _) => {
             let keep_price = pricing == Pricing::Kept;
-            let preview = PreviewChange { reservation: id, quote: quote.clone(), penalty: None, keep_price };
-            let change = context.client().call(&desk.call, preview).await?;
-            Cost::of_change(context.locale, reservation, &change)
+            let command = ChangeStay { keep_price, ..ChangeStay::new(id, quote.clone()) };
+            let changed = context.client().preview(&desk.call, command).await?.reply;
+            Cost::of_change(context.locale, reservation, &changed.change)
         }
     };
     let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(&quote);
@@ -322,7 +322,7 @@ async fn send(
     }
     let stay = quote.changed_room.unwrap_or(before.lead_stay().number);
     let keep_price = pricing == Pricing::Kept;
-    let command = ChangeStay { reservation, expect, quote, penalty: None, address: None, keep_price };
+    let command = ChangeStay { expect, keep_price, ..ChangeStay::new(reservation, quote) };
     let result = context.client().call(&call, command).await;
     if outcome(context, form, result)?.is_none() {
         return Ok(None);

@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use crate::records::{ClusterInit, MoveId, MoveRecord, NodeRecord, Operation, Plan, Settings};
 
 /// Access to commands that are also sent while `auth` is not available.
-fn bootstrap() -> Access {
+const fn bootstrap() -> Access {
     Access::scopes(&[scope::CLUSTER_MANAGE]).or_services(&["cluster", "setup", "node"])
 }
 
 /// Access to commands by which an operator repairs groups, also while `auth` cannot issue tokens.
-fn repair() -> Access {
+const fn repair() -> Access {
     Access::scopes(&[scope::CLUSTER_MANAGE, scope::CLUSTER_RECOVER])
         .or_services(&["cluster", "setup", "node"])
 }
 
-fn operators() -> Access {
+const fn operators() -> Access {
     Access::scopes(&[scope::CLUSTER_MANAGE])
 }
 

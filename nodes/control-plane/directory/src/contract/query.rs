@@ -7,7 +7,7 @@ use crate::records::{
     AuditRecord, Cluster, GroupRecord, MoveId, MoveRecord, NodeRecord, Plan, Settings, State,
 };
 
-fn readers() -> Access {
+const fn readers() -> Access {
     Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]).or_services(&[
         "directory",
         "node",

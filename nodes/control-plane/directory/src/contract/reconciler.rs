@@ -8,7 +8,7 @@ use super::StartedMoves;
 use crate::records::{Load, MoveId, MovePhase, MoveRecord, NodeProfile, NodeRecord, PlannedMove, Progress};
 
 /// The reconciler calls with its own token, or with its node's credential while `auth` is not available.
-fn reconciler() -> Access {
+const fn reconciler() -> Access {
     Access::services(&["directory", "node"])
 }
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use protocol::Contract;
 
+use super::Preview;
 use super::call::{Attempt, Call};
 use super::command::EncodedCommand;
 use super::failure::{Failure, Unavailable, Why};
@@ -27,6 +28,15 @@ pub trait GroupHandle<C: Contract>: Send + Sync {
         call: &'a Call,
         query: C::Query,
     ) -> BoxFuture<'a, Result<C::Answer, Failure<C::Refusal>>>;
+
+    /// See [`Client::preview`](super::Client::preview). Only contracts with previews need it.
+    fn preview<'a>(
+        &'a self,
+        _call: &'a Call,
+        _command: C::Command,
+    ) -> BoxFuture<'a, Result<Preview<C::Reply>, Failure<C::Refusal>>> {
+        Box::pin(std::future::ready(Err(Failure::Forbidden(Vec::new()))))
+    }
 }
 
 /// Rows of one group's outbox that are delivered to another group.

@@ -8,7 +8,7 @@ use protocol::{Contract, ReplyMessage, RequestMessage, Route, Slot, Variant};
 use super::{Call, Client, Failure, Unavailable, Why};
 
 /// The refusals of the service that a request is for.
-type RefusalOf<M> = <<M as Variant>::Contract as Contract>::Refusal;
+pub(super) type RefusalOf<M> = <<M as Variant>::Contract as Contract>::Refusal;
 
 /// The replies of the shards that are available.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -129,6 +129,6 @@ impl Client {
 }
 
 /// A reply of another type than the request's: the service and its contract do not fit together.
-fn wrong_type<R>() -> Failure<R> {
+pub(super) fn wrong_type<R>() -> Failure<R> {
     Unavailable::new(Why::Store("the reply type does not match the request".to_owned())).into()
 }

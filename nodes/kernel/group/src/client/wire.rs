@@ -32,6 +32,8 @@ pub enum CallKind {
     /// Applies rows of an outbox; the payload is a [`crate::Delivery`]. The response is a
     /// `Result<Vec<Option<String>>, Failure<()>>`.
     Deliver,
+    /// Previews a command, the payload. The response is that of a command, and then a byte for [`crate::Preview::needs_sign_in`].
+    Preview,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -98,7 +100,7 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
         codec::decode_prefix::<Header<Arc<str>>>(rest)?;
     let key = match kind {
         CallKind::Command { key, .. } => key,
-        CallKind::Query | CallKind::Deliver => None,
+        CallKind::Query | CallKind::Deliver | CallKind::Preview => None,
     };
     let trace = trace.and_then(|(parent, state)| TraceContext::parse(&parent, state.as_deref()));
     let replayed = key.map(|_| Replayed::default());

@@ -322,7 +322,12 @@ impl EngineCore {
     }
 
     /// Fails if a turn that was not refused must be dropped. `is_stale`: the caller's sign-in is not recent.
-    fn check_turn(&self, writes: &Overlay, output: &TurnOutput, is_stale: bool) -> Result<(), Dropped> {
+    pub(super) fn check_turn(
+        &self,
+        writes: &Overlay,
+        output: &TurnOutput,
+        is_stale: bool,
+    ) -> Result<(), Dropped> {
         // Dropped rather than refused: the same idempotency key must work after the next sign-in.
         if output.is_sensitive && is_stale {
             return Err(Dropped::StaleSignIn);
@@ -341,7 +346,7 @@ impl EngineCore {
 }
 
 /// Every build checks the arithmetic of services, so all replicas agree on an overflow. Rust gives its panic no type of its own.
-fn is_overflow(panic: &dyn std::any::Any) -> bool {
+pub(super) fn is_overflow(panic: &dyn std::any::Any) -> bool {
     panic
         .downcast_ref::<&str>()
         .is_some_and(|why| why.starts_with("attempt to ") && why.ends_with(" with overflow"))

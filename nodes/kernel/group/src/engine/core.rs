@@ -224,7 +224,7 @@ impl EngineCore {
     }
 
     /// The present state, and the time of a reader of it.
-    fn pin(&self, now: Timestamp) -> Result<(PointInTime, Timestamp), Halt> {
+    pub(super) fn pin(&self, now: Timestamp) -> Result<(PointInTime, Timestamp), Halt> {
         let _commits = self.exclude_commits()?;
         Ok((PointInTime::new(Arc::clone(&self.state), READ_BYTES_MAX)?, self.time_of_read(now)))
     }

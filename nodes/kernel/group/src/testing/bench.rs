@@ -152,6 +152,30 @@ impl<S: Service> Bench<S> {
         Ok(M::reply(message).expect("the reply of the request"))
     }
 
+    /// Previews a command with the time and the entropy that the next command gets.
+    ///
+    /// # Errors
+    /// The service's refusal.
+    ///
+    /// # Panics
+    /// When the contract does not allow `caller` to preview it.
+    pub fn preview<M: Variant<Contract = S::Contract> + Into<Command<S>>>(
+        &self,
+        caller: &Principal,
+        request: M,
+    ) -> Result<M::Reply, Refusal<S>> {
+        assert!(request.access().allows(caller), "{caller:?} may not send {request:?}");
+        let stamp = self.stamp();
+        self.clock.lock().expect("one thread").entries -= 1;
+        match self.engine.preview(caller, stamp, request.into()).unwrap_or_else(|halt| panic!("{halt}")) {
+            Ok(preview) => {
+                Ok(M::reply(ReplyMessage::Reply(preview.reply)).expect("the reply of the request"))
+            }
+            Err(crate::Failure::Refused(refusal)) => Err(refusal),
+            Err(failure) => panic!("{failure}"),
+        }
+    }
+
     /// The rows that a query fetches from the store.
     ///
     /// # Panics

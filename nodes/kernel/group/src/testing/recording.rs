@@ -28,6 +28,8 @@ pub enum RequestKind {
     Report,
     /// A query.
     Query(ReadConsistency),
+    /// The preview of a command.
+    Preview,
 }
 
 impl Handled {

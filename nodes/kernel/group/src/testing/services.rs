@@ -360,6 +360,28 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
             Ok(answer)
         })
     }
+
+    fn preview<'a>(
+        &'a self,
+        call: &'a Call,
+        command: Command<S>,
+    ) -> BoxFuture<'a, crate::engine::Previewed<S>> {
+        Box::pin(async move {
+            self.services.note(|| Handled::command::<S>(RequestKind::Preview, &command));
+            let caller = authenticate(call, S::Contract::command_access(&command).of_preview())?;
+            let route = S::Contract::route_command(&command);
+            // Not the next stamp: a test's ids do not depend on the previews before it.
+            let stamp = Stamp { now: self.services.now(), entropy: 0 };
+            let mut preview =
+                self.engine.preview(&caller, stamp, command).unwrap_or_else(|halt| panic!("{halt}"))?;
+            self.services
+                .inner
+                .gate
+                .pass_reply::<S::Contract>(call, &caller, route, &mut preview.reply)
+                .await?;
+            Ok(preview)
+        })
+    }
 }
 
 /// The state of a group, for its effects.

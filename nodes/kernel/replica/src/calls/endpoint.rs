@@ -8,11 +8,11 @@ use std::time::{Duration, Instant};
 
 use consensus::ApplyResult;
 use futures::future::BoxFuture;
-use group::engine::{Applied, Entry, EntryResult, KernelResult, poll};
+use group::engine::{Applied, Entry, EntryResult, KernelResult, Previewed, poll};
 use group::work::{FairQueue, Lane, Permit};
 use group::{
-    Answer, Attempt, Call, Delivery, EncodedCommand, Failure, GroupHandle, Inbox, Query, Refusal, Reply,
-    Service, TraceContext, Unavailable, Why, check_access,
+    Answer, Attempt, Call, Command, Delivery, EncodedCommand, Failure, GroupHandle, Inbox, Query, Refusal,
+    Reply, Service, TraceContext, Unavailable, Why, check_access,
 };
 use protocol::{Access, Contract, Principal, Timestamp, codec};
 use token::{Rejected, Verifier};
@@ -22,7 +22,7 @@ use super::core::{Core, Gate, LastPoison, RefusedRules, downcast, unavailable};
 use super::key_counts::KeyCounts;
 use super::measure;
 use super::proposer::Proposals;
-use super::query::{answer, slot_of};
+use super::query::{answer, preview, slot_of};
 use crate::change_notifier::ChangeNotifier;
 use crate::cpu::CpuMeter;
 use crate::delivery_pause::DeliveryPause;
@@ -394,6 +394,28 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
             Ok::<_, Failure<Refusal<S>>>(answer)
         };
         Box::pin(async move { measured.end(answered.await, kind) })
+    }
+
+    fn preview<'a>(&'a self, call: &'a Call, command: Command<S>) -> BoxFuture<'a, Previewed<S>> {
+        let trace = call.trace.as_ref().filter(|trace| trace.is_sampled()).map(TraceContext::child);
+        let measured =
+            measure::Call::begin(&self.endpoint.series, self.endpoint.service, "Preview", trace.as_ref());
+        let previewed = async move {
+            let caller = self.authorize(call, S::Contract::command_access(&command).of_preview())?;
+            let open = self.open_replica()?;
+            ReplicaEndpoint::check_runs_turns(&open)?;
+            let _permit = self.enter()?;
+            let route = S::Contract::route_command(&command);
+            let timely =
+                tokio::time::timeout_at(call.deadline, preview::<S>(&open, call, &caller, command)).await;
+            let mut preview = timely.map_err(|_| Unavailable::new(Why::Deadline))??;
+            self.endpoint
+                .disclosures
+                .pass_reply::<S::Contract>(call, &caller, route, &mut preview.reply)
+                .await?;
+            Ok(preview)
+        };
+        Box::pin(async move { measured.end(previewed.await, Some(measure::QUERY)) })
     }
 }
 

@@ -1,11 +1,11 @@
-//! Answering queries.
+//! Answering queries and previews.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use group::engine::{Engine, Halt};
+use group::engine::{Engine, Halt, Previewed};
 use group::work::{Lane, Meter};
-use group::{Answer, Call, Cost, Failure, Query, Refusal, Service, Unavailable, Why};
+use group::{Answer, Call, Command, Cost, Failure, Query, Refusal, Service, Unavailable, Why};
 use protocol::{Contract, Principal, ReadConsistency, Route, Slot, Timestamp};
 
 use super::core::{Core, unavailable};
@@ -39,13 +39,42 @@ pub(super) async fn answer<S: Service>(
             return answer.map_err(Failure::Refused);
         }
     }
-    let answer = move |core: &Core, caller: &Principal| {
-        let read = || run::<S, _>(core, consistency, |engine, now| engine.query(caller, now, query));
-        let answer = if cost == Cost::Disk { core.slow_reads.time(kind, read) } else { read() };
-        answer?.map_err(Failure::Refused)
+    let read = move |core: &Core, caller: &Principal| {
+        run::<S, _>(core, consistency, |engine, now| engine.query(caller, now, query))
+    };
+    within_budget(open, call, caller, (kind, cost), read).await??.map_err(Failure::Refused)
+}
+
+/// Previews a command on the leader, like a query of [`Cost::Disk`].
+pub(super) async fn preview<S: Service>(
+    open: &OpenReplica,
+    call: &Call,
+    caller: &Arc<Principal>,
+    command: Command<S>,
+) -> Previewed<S> {
+    wait_until_recent(&open.core, ReadConsistency::Leader).await?;
+    let kind = (S::Contract::command_name(&command), slot_of(S::Contract::route_command(&command)));
+    let read = move |core: &Core, caller: &Principal| {
+        run::<S, _>(core, ReadConsistency::Leader, |engine, _| engine.preview(caller, core.stamp(), command))
+    };
+    within_budget(open, call, caller, (kind, Cost::Disk), read).await??
+}
+
+/// Runs a read in the caller's task while reads of its kind are fast, and otherwise through the node's queue of expensive work.
+async fn within_budget<T: Send + 'static>(
+    open: &OpenReplica,
+    call: &Call,
+    caller: &Arc<Principal>,
+    (kind @ (_, slot), cost): ((&'static str, Option<Slot>), Cost),
+    read: impl FnOnce(&Core, &Principal) -> T + Send + 'static,
+) -> Result<T, Unavailable> {
+    let core = &open.core;
+    let answer = move |core: &Core, caller: &Principal| match cost {
+        Cost::Disk => core.slow_reads.time(kind, || read(core, caller)),
+        Cost::Memory | Cost::Heavy => read(core, caller),
     };
     if cost == Cost::Disk && !core.slow_reads.is_slow(kind) {
-        return answer(core, caller);
+        return Ok(answer(core, caller));
     }
     // Short reads have their own lane, so that a hotel's guests do not wait for its reports.
     let key = Lane::key((core.service, slot, cost == Cost::Disk));
@@ -60,7 +89,7 @@ pub(super) async fn answer<S: Service>(
         let _permit = permit;
         Meter::time(meter.as_ref(), || answer(&core, &caller))
     });
-    running.await.map_err(|_| Unavailable::new(Why::Quarantined))?
+    running.await.map_err(|_| Unavailable::new(Why::Quarantined))
 }
 
 /// The slot that a request is about, which stands for its hotel. `None` if it is about the whole service.

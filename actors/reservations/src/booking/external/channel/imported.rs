@@ -9,16 +9,15 @@ use contracts::reservations::{
     Reservation,
 };
 use domain::{ChannelMessageId, Hotel, Money};
-use group::Turn;
 
 use super::{Revision, base};
 use crate::booking::external::{Recorder, imported_payment};
 use crate::booking::{find, save};
-use crate::{Reservations, zone};
+use crate::{Turn, zone};
 
 /// The reservation gets no owner, so that any sender may revise it later, as after an import.
 pub(crate) fn complete(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     hotel: &Hotel,
     mut found: Reservation,
     row: &ExternalReservation,

@@ -19,7 +19,7 @@ use contracts::reservations::{
 };
 use contracts::{scope, staff_may};
 use domain::text::is_blank;
-use group::{Turn, View};
+use group::View;
 use jiff::tz::TimeZone;
 use protocol::Principal;
 
@@ -31,14 +31,11 @@ use crate::booking::find;
 use crate::folio::portal as money;
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::state::{Claim, HOTELS, RESERVATIONS};
-use crate::{Reservations, access, zone};
+use crate::{Turn, access, zone};
 
 /// Several channel managers can work for one hotel, and each reads only its own bookings.
-pub(crate) fn get(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetChannelReservation,
-) -> Result<Reservation, Refusal> {
+#[group::handler]
+fn get(view: &View<'_>, caller: &Principal, request: &GetChannelReservation) -> Result<Reservation, Refusal> {
     let reads_all = staff_may(caller, request.hotel, scope::RESERVATIONS_READ);
     if !reads_all {
         access::require(caller, request.hotel, scope::CHANNEL_WRITE)?;
@@ -53,7 +50,8 @@ fn owner(reservation: &Reservation) -> Option<&Origin> {
     reservation.origin.portal.as_ref()?.owner.as_ref()
 }
 
-pub(crate) fn apply(turn: &mut Turn<'_, Reservations>, request: &ApplyChannelBooking) {
+#[group::handler]
+fn apply(turn: &mut Turn<'_>, request: &ApplyChannelBooking) {
     let ApplyChannelBooking { hotel, message, ref booking, .. } = *request;
     let key = (hotel, booking_key(&booking.channel, &booking.id));
     let outcome = match turn.get(&HOTELS, &hotel) {
@@ -92,7 +90,7 @@ struct Revision<'a> {
 }
 
 impl Revision<'_> {
-    fn apply(&mut self, turn: &mut Turn<'_, Reservations>, has_waited: bool) {
+    fn apply(&mut self, turn: &mut Turn<'_>, has_waited: bool) {
         let ApplyChannelBooking { hotel, origin, booking, .. } = self.request;
         // A plain numeric suffix is ambiguous: `4001/2` can be another booking.
         let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
@@ -160,7 +158,7 @@ impl Revision<'_> {
     }
 
     /// The provisional stay that staff created from this booking's closure.
-    fn unnumbered(&self, turn: &Turn<'_, Reservations>, part: &Part) -> Option<Reservation> {
+    fn unnumbered(&self, turn: &Turn<'_>, part: &Part) -> Option<Reservation> {
         let (booking, [wanted]) = (&self.request.booking, &part.stays[..]) else { return None };
         if booking.is_cancelled() || !wanted.is_mapped {
             return None;
@@ -181,12 +179,7 @@ impl Revision<'_> {
         }
     }
 
-    fn create(
-        &mut self,
-        turn: &mut Turn<'_, Reservations>,
-        id: String,
-        mut part: Part,
-    ) -> Result<(), InvalidField> {
+    fn create(&mut self, turn: &mut Turn<'_>, id: String, mut part: Part) -> Result<(), InvalidField> {
         let booking = &self.request.booking;
         part.stays.retain(|wanted| wanted.is_mapped);
         if part.stays.is_empty() {
@@ -250,7 +243,7 @@ impl Revision<'_> {
     }
 
     /// Saves the reservation, and sets the author of the timeline entries after the first `known`.
-    fn save(&mut self, turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, known: usize) {
+    fn save(&mut self, turn: &mut Turn<'_>, mut reservation: Reservation, known: usize) {
         let sender = match &self.request.origin {
             Origin::Client { subject, .. } => Some(subject),
             Origin::Connection => None,

@@ -6,10 +6,10 @@ use contracts::channels::{
 };
 use contracts::reservations::{BookingPreview, DoubtfulPair, PreviewChannelBookings, Reservation, Source};
 use domain::{Date, Money};
-use group::{Turn, View};
+use group::View;
 
 use super::Revision;
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::external::matching::{Likeness, Profile};
 use crate::indexes::BY_EXTERNAL_ID;
 
@@ -24,11 +24,7 @@ enum Recognised {
 
 impl Revision<'_> {
     /// Puts the imports that are this booking into `known`, its reservations by their ids. Returns whether the message can be applied.
-    pub(super) fn recognise(
-        &mut self,
-        turn: &Turn<'_, Reservations>,
-        known: &mut [(Option<Reservation>, String)],
-    ) -> bool {
+    pub(super) fn recognise(&mut self, turn: &Turn<'_>, known: &mut [(Option<Reservation>, String)]) -> bool {
         let request = self.request;
         let booking = &request.booking;
         let mut existing = known.iter().filter_map(|(found, _)| found.as_ref());
@@ -81,7 +77,8 @@ impl Revision<'_> {
 }
 
 /// Changes nothing.
-pub(crate) fn preview(view: &View<'_>, request: &PreviewChannelBookings) -> BookingPreview {
+#[group::handler]
+fn preview(view: &View<'_>, request: &PreviewChannelBookings) -> BookingPreview {
     let mut preview = BookingPreview::default();
     for booking in &request.bookings {
         if view.get(&BY_EXTERNAL_ID, &(request.hotel, booking_key(&booking.channel, &booking.id))).is_some() {

@@ -6,12 +6,11 @@ use contracts::reservations::{
     StayChange, StayState, TimelineEvent,
 };
 use domain::BookedExtra;
-use group::Turn;
 
 use super::conversion::{Part, Price};
 use super::merge::Plan;
 use super::{Revision, base};
-use crate::Reservations;
+use crate::Turn;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
 use crate::booking::{self, external, retax};
@@ -22,7 +21,7 @@ use crate::inventory::room_nights;
 impl Revision<'_> {
     pub(super) fn revise(
         &mut self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         mut reservation: Reservation,
         id: String,
         part: Part,
@@ -257,7 +256,7 @@ impl Revision<'_> {
     /// Changes a reservation to the rooms of `quote`, or cancels it if there is no quote.
     fn change_rooms(
         &self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         reservation: &mut Reservation,
         record: &mut PortalRecord,
         quote: Option<Quote>,

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use contracts::channels::{ChannelStatus, Origin, Problem};
 use contracts::reservations::{ApplyChannelBooking, PortalRecord, Reservation, Status, Stay, StayState};
 use domain::{HotelId, Money};
-use group::Turn;
 
 use super::Revision;
 use super::conversion::Part;
@@ -16,11 +15,11 @@ use crate::folio::{self, Posting};
 use crate::indexes::BY_EXTERNAL_ID;
 use crate::inventory::room_nights;
 use crate::state::Claim;
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// The message as it is applied. `key` is that of its reservation in [`BY_EXTERNAL_ID`].
 pub(super) fn decided(
-    turn: &Turn<'_, Reservations>,
+    turn: &Turn<'_>,
     request: &ApplyChannelBooking,
     key: (HotelId, u128),
 ) -> ApplyChannelBooking {
@@ -105,11 +104,7 @@ impl Revision<'_> {
 
     /// Undoes the portal's no-show if this message confirms the booking again before its departure. The rooms are taken even if they have
     /// been sold since, and the fee gives way to the nights. The reservation is saved, because the rest of the message can still fail.
-    pub(super) fn take_back_no_show(
-        &self,
-        turn: &mut Turn<'_, Reservations>,
-        mut reservation: Reservation,
-    ) -> Reservation {
+    pub(super) fn take_back_no_show(&self, turn: &mut Turn<'_>, mut reservation: Reservation) -> Reservation {
         let posting = self.recorder.posting;
         let is_taken_back = self.request.booking.status == ChannelStatus::Confirmed
             && reservation.origin.portal.as_ref().is_some_and(|record| record.is_no_show);
@@ -135,7 +130,7 @@ impl Revision<'_> {
     /// Records the portal's no-show, without a fee. Returns false if a guest has arrived.
     pub(super) fn no_show(
         &self,
-        turn: &mut Turn<'_, Reservations>,
+        turn: &mut Turn<'_>,
         reservation: &mut Reservation,
         record: &mut PortalRecord,
     ) -> bool {

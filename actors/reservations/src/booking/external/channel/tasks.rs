@@ -4,16 +4,15 @@
 use contracts::channels::booking_key;
 use contracts::reservations::{DismissChannelBooking, RoomNights};
 use domain::HotelId;
-use group::Turn;
 
 use crate::booking::external::Recorder;
 use crate::inventory::room_nights;
 use crate::state::{Claim, WAITING_MESSAGES};
-use crate::{Reservations, clock};
+use crate::{Turn, clock};
 
 /// Takes the claimed rooms, and returns whether that overbooks a night.
 pub(super) fn begin(
-    turn: &mut Turn<'_, Reservations>,
+    turn: &mut Turn<'_>,
     key: (HotelId, u128),
     claims: Vec<Claim>,
     recorder: &Recorder<'_>,
@@ -28,7 +27,7 @@ pub(super) fn begin(
 }
 
 /// Releases the claimed rooms, and returns whether a message was waiting.
-pub(super) fn end(turn: &mut Turn<'_, Reservations>, key: (HotelId, u128)) -> bool {
+pub(super) fn end(turn: &mut Turn<'_>, key: (HotelId, u128)) -> bool {
     let Some(claims) = turn.get(&WAITING_MESSAGES, &key) else { return false };
     turn.remove(&WAITING_MESSAGES, &key);
     let now = clock::now(turn, key.0);
@@ -38,7 +37,8 @@ pub(super) fn end(turn: &mut Turn<'_, Reservations>, key: (HotelId, u128)) -> bo
     true
 }
 
-pub(crate) fn dismiss(turn: &mut Turn<'_, Reservations>, request: &DismissChannelBooking) {
+#[group::handler]
+fn dismiss(turn: &mut Turn<'_>, request: &DismissChannelBooking) {
     end(turn, (request.hotel, booking_key(&request.channel, &request.id)));
 }
 

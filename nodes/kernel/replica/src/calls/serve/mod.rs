@@ -48,6 +48,20 @@ impl<S: Service> Serve for TypedEndpoint<S> {
                     }
                     Err(_) => unknown(),
                 },
+                CallKind::Preview => match request.command::<S::Contract>() {
+                    Ok(command) => {
+                        let mut previewing = self.preview(call, command.command().clone());
+                        let preview = poll_fn(|context| {
+                            Meter::time(call.meter.as_ref(), || previewing.as_mut().poll(context))
+                        })
+                        .await;
+                        let needs_sign_in = preview.as_ref().is_ok_and(|preview| preview.needs_sign_in);
+                        let reply = preview.map(|preview| preview.reply);
+                        let response = wire::encode_result(reply, (&codecs.reply, &codecs.refusal), call);
+                        [response, vec![needs_sign_in.into()]].concat()
+                    }
+                    Err(_) => [unknown(), vec![0]].concat(),
+                },
                 CallKind::Deliver => codec::encode(&self.deliver(call, &request.payload()?).await),
             })
         }))
