@@ -31,56 +31,40 @@
 //! Deliberately absent: removal of past calendar rows (they are small, and serve as history); the bank;
 //! search.
 
-mod access;
 mod blocks;
 mod booking;
 mod books;
-mod chart_changes;
-mod clock;
+mod chart;
 mod companies;
-mod configure;
 pub mod documents;
-mod effects;
 mod events;
-mod feed_state;
 mod feeds;
 mod folio;
 mod frame;
-mod going_live;
 mod guests;
-mod hashes;
 mod hotel;
-mod indexes;
-pub mod invariants;
 mod inventory;
-mod invoice_erasure;
 mod invoices;
-mod lost_period;
-mod mail_limits;
+mod lifecycle;
 mod mails;
-mod migrations;
-mod money_log;
-mod relaxed;
+mod records;
 mod reports;
-mod room_state;
 mod rooms;
-mod shards;
-mod staff_messages;
-mod state;
+mod service;
 mod test_clock;
-mod timers;
 mod transfer;
-pub mod zone;
 
 pub use documents::booking_links::BookingLinks;
 pub use documents::ics::calendar_file;
 pub use documents::{calendar_name, confirmation_name, confirmation_pdf, link_for};
-pub use effects::ReservationEffects;
 pub use feeds::outgoing::file as feed_file;
+pub use frame::zone;
 pub use invoices::bill::Bill;
 pub use invoices::document::{Described, described, invoice_file_name, invoice_pdf, invoice_xml};
 pub use mails::{Mails, preview_mail};
-pub use state::Timer;
+pub use records::timer::Timer;
+pub use service::effects::ReservationEffects;
+pub use service::invariants;
 
 use contracts::reservations::{Answer, Command, Query, Refusal, Reply};
 use group::{Distribution, IsFinal, RowKey, Service, View};
@@ -88,6 +72,8 @@ use protocol::Contract;
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::MacKey;
+
+use crate::lifecycle::{going_live, lost_period};
 
 /// The service of each [`group::handler`] in this crate.
 type ThisService = Reservations;
@@ -213,14 +199,30 @@ impl Service for Reservations {
     type Note = contracts::search::TakenRooms;
 
     const RULES: u32 = 2;
-    const MIGRATIONS: &[group::Migration] = migrations::ALL;
+    const MIGRATIONS: &[group::Migration] = service::migrations::ALL;
     const TIME_ZONES: bool = true;
     const NEEDS_CERTAIN_TIME: bool = true;
-    const TREES: &[&[group::Declaration]] =
-        &[state::TREES, indexes::TREES, room_state::TREES, books::state::TREES];
+    const TREES: &[&[group::Declaration]] = &[
+        blocks::trees::TREES,
+        booking::indexes::TREES,
+        booking::trees::TREES,
+        books::trees::TREES,
+        chart::trees::TREES,
+        companies::trees::TREES,
+        guests::trees::TREES,
+        hotel::trees::TREES,
+        inventory::trees::TREES,
+        invoices::trees::TREES,
+        records::indexes::TREES,
+        records::TREES,
+        reports::trees::TREES,
+        rooms::trees::TREES,
+        transfer::trees::TREES,
+        books::state::TREES,
+    ];
 
     fn distribution() -> Option<Distribution> {
-        Some(shards::distribution())
+        Some(service::shards::distribution())
     }
 
     fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
@@ -288,7 +290,7 @@ impl Service for Reservations {
         if matches!(timer, Timer::Midnight(_)) {
             return Some(inventory::ari_watch::TIMER_SECS_MAX);
         }
-        timers::secs_max(turn, timer)
+        service::timers::secs_max(turn, timer)
     }
 
     fn summarise(notes: &[Self::Note]) -> Vec<group::Outgoing> {
@@ -318,7 +320,7 @@ impl Service for Reservations {
 
     fn polled_row(query: &Query) -> Option<RowKey> {
         let Query::AwaitPaymentApplied(request) = query else { return None };
-        Some(state::RESERVATIONS.key(&request.reservation))
+        Some(crate::records::RESERVATIONS.key(&request.reservation))
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {

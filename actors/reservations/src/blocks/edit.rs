@@ -10,12 +10,16 @@ use contracts::scope;
 use domain::{BlockId, Date, Hotel, HotelId, ReservationId, RoomTypeId, StayDates};
 use protocol::{Timestamp, Urgency};
 
-use crate::clock::{self, HotelClock};
+use crate::blocks::trees::BLOCK_CODES;
+use crate::chart::chart_changes;
+use crate::frame::clock::HotelClock;
+use crate::frame::{access, clock, zone};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
-use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, COMPANIES, HOTELS, Timer};
-use crate::{Turn, access, chart_changes, companies, events, zone};
+use crate::records::timer::Timer;
+use crate::records::{BLOCKS, BLOCKS_BY_END, COMPANIES, HOTELS};
+use crate::{Turn, companies, events};
 
 /// The characters of a block code, without easily confused ones.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";

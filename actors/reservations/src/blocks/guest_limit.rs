@@ -9,10 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use contracts::reservations::{InvalidField, Refusal, Reservation, RoomNights};
 use domain::{BlockId, Date, ReservationId};
 
-use crate::indexes::BY_BLOCK_GUEST;
+use crate::Turn;
+use crate::blocks::trees::BY_BLOCK_GUEST;
+use crate::frame::access;
 use crate::inventory::room_nights;
-use crate::state::{BLOCKS, RESERVATIONS, short_hash};
-use crate::{Turn, access};
+use crate::records::{BLOCKS, RESERVATIONS, short_hash};
 
 /// The hashes by which two pick-ups have the same guest: of the present and the confirmed mailbox, and of the account or browser.
 /// A partner books for many guests, so it has none of its own.

@@ -1,11 +1,11 @@
-//! The invariants of blocks. [`crate::invariants`] compares their blocked rooms with the calendar.
+//! The invariants of blocks. [`crate::service::invariants`] compares their blocked rooms with the calendar.
 
 use contracts::reservations::{Reservation, RoomNights};
 use group::View;
 
 use super::queries::live_pick_ups;
 use crate::inventory::room_nights;
-use crate::state::BLOCKS;
+use crate::records::BLOCKS;
 
 /// A block's pick-up equals the rooms of its reservations.
 pub(crate) fn all(view: &View<'_>) -> Vec<String> {

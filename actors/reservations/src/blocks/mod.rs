@@ -10,3 +10,4 @@ pub(crate) mod invariants;
 pub(crate) mod pick_up;
 pub(crate) mod prices;
 pub(crate) mod queries;
+pub(crate) mod trees;

@@ -11,10 +11,12 @@ use domain::Date;
 use protocol::{Principal, Timestamp};
 
 use super::guest_limit;
+use crate::Turn;
+use crate::frame::access;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::room_nights::{self, Rooms};
-use crate::state::BLOCKS;
-use crate::{Turn, access};
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::BLOCKS;
 
 /// Refuses new bookings on a closed block. Staff can still book at its rates after its release, and while its link is closed.
 pub(crate) fn require_open(block: &Block, is_staff: bool) -> Result<(), Refusal> {

@@ -12,11 +12,12 @@ use domain::{BlockId, CompanyId, Date, Hotel, Money};
 use group::View;
 
 use super::queries;
+use crate::Turn;
+use crate::blocks::trees::BILLED_BY_BLOCK;
+use crate::frame::{access, money_log};
 use crate::hotel::queries as hotels;
-use crate::indexes::BILLED_BY_BLOCK;
 use crate::inventory::calendar::Calendar;
-use crate::state::{BLOCKS, HOTELS};
-use crate::{Turn, access, money_log};
+use crate::records::{BLOCKS, HOTELS};
 
 /// Logs the new entries of a block whose price is below the rate's, because their pick-ups have no agreed price of their own.
 /// One that is given away needs the scope for discounts.

@@ -11,12 +11,12 @@ use group::View;
 use protocol::Principal;
 
 use super::pick_up;
-use crate::access;
+use crate::blocks::trees::{BLOCK_CODES, BLOCKS_BY_CHANGE, BY_BLOCK};
+use crate::frame::access;
 use crate::hotel::queries as hotels;
-use crate::indexes::BY_BLOCK;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::room_nights;
-use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_CHANGE, BLOCKS_BY_END, RESERVATIONS};
+use crate::records::{BLOCKS, BLOCKS_BY_END, RESERVATIONS};
 
 pub(crate) fn find(view: &View<'_>, hotel: HotelId, id: BlockId) -> Result<Block, Refusal> {
     view.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)

@@ -6,8 +6,9 @@ use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, PriceAgre
 use domain::pricing::{PriceBreakdown, allocate, price_stay};
 use domain::{Date, Hotel, Money};
 
+use crate::frame::{clock, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::{Turn, blocks, clock, money_log};
+use crate::{Turn, blocks};
 
 /// Records that the caller has set `total` in place of `list_total`. The `discounts` come off it too.
 pub(super) fn sign(

@@ -13,11 +13,12 @@ use super::dues::collect;
 use super::stay::arrival;
 use super::{cancel_open_payment, mail, record, release_rooms, save, set_state};
 use crate::booking::dues::credit::within_rights;
-use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::state::Timer;
-use crate::{Effect, Occasion, Recipient, Turn, access, frame, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::{access, zone};
+use crate::records::timer::Timer;
+use crate::{Effect, Occasion, Recipient, Turn, frame};
 
 #[group::handler]
 fn cancel_within_rights(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservation, Refusal> {

@@ -11,10 +11,11 @@ use protocol::Timestamp;
 
 use super::change::pending;
 use super::{cancel_open_payment, find, record, release_rooms, save, save_with, set_state};
-use crate::indexes::BY_BLOCK_GUEST;
+use crate::Turn;
+use crate::blocks::trees::BY_BLOCK_GUEST;
+use crate::frame::clock;
 use crate::inventory::room_nights;
-use crate::state::BLOCKS;
-use crate::{Turn, clock};
+use crate::records::BLOCKS;
 
 pub(crate) fn expire(turn: &mut Turn<'_>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };

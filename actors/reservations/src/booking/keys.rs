@@ -13,9 +13,11 @@ use domain::{Hotel, ReservationId, StayMail};
 use protocol::Timestamp;
 
 use crate::booking::{find, has_mail_text, register};
-use crate::mail_limits::{self, Wording};
-use crate::state::RESERVATIONS;
-use crate::{Effect, Occasion, Recipient, Turn, clock, frame, zone};
+use crate::frame::{clock, zone};
+use crate::hotel::mail_limits;
+use crate::hotel::mail_limits::Wording;
+use crate::records::RESERVATIONS;
+use crate::{Effect, Occasion, Recipient, Turn, frame};
 
 /// Whether the hotel has the guest's money, or somebody who answers for the stay. It does not matter who has entered the booking:
 /// anybody can phone, send an enquiry, or book at a portal without paying.

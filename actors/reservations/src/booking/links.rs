@@ -5,8 +5,10 @@ use contracts::reservations::{MailLink, Refusal, Reservation, RevokeLinks, SendL
 use protocol::Timestamp;
 
 use crate::booking::{find, mail_guest, record, save};
-use crate::mail_limits::{self, Wording};
-use crate::{Occasion, Turn, clock, frame};
+use crate::frame::clock;
+use crate::hotel::mail_limits;
+use crate::hotel::mail_limits::Wording;
+use crate::{Occasion, Turn, frame};
 
 /// The shortest time between two mails with a new link, in seconds.
 const SEND_INTERVAL_SECS: i64 = 60;

@@ -8,10 +8,13 @@ use contracts::reservations::{
 use domain::{Date, HotelId, ReservationId};
 
 use super::{find, save};
+use crate::Turn;
+use crate::booking::trees::{LOST_BOOKINGS, LostBooking, RECONCILED};
 use crate::folio::receipt;
+use crate::frame::{clock, zone};
 use crate::inventory::room_nights;
-use crate::state::{HOTELS, LOST_BOOKINGS, LostBooking, RECONCILED, ROOM_TYPES, Timer};
-use crate::{Turn, clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, ROOM_TYPES};
 
 /// The delay of a replacement's confirmation. Its payments usually arrive within a second.
 pub(crate) const PAYMENTS_WAIT_SECS: i64 = 30;

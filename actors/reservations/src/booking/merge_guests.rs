@@ -3,9 +3,10 @@
 use contracts::reservations::{GuestAlias, GuestNote, GuestRecord, MERGED_MAX, MergeGuests, Refusal};
 
 use crate::booking::{find, save};
-use crate::guests::{self, edit};
-use crate::indexes::GUEST_RESERVATIONS;
-use crate::{Turn, clock, events};
+use crate::frame::clock;
+use crate::guests::edit;
+use crate::guests::trees::GUEST_RESERVATIONS;
+use crate::{Turn, events, guests};
 
 #[group::handler]
 fn merge_guests(turn: &mut Turn<'_>, request: &MergeGuests) -> Result<GuestRecord, Refusal> {

@@ -8,6 +8,7 @@ pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
+pub(crate) mod indexes;
 pub(crate) mod keys;
 pub(crate) mod links;
 pub(crate) mod lists;
@@ -23,28 +24,34 @@ pub(crate) mod register;
 pub(crate) mod reinstate;
 mod retax;
 pub(crate) mod sale;
+mod save;
 pub(crate) mod settlements;
 pub(crate) mod stay;
 pub(crate) mod tax_change;
+pub(crate) mod trees;
 pub(crate) mod update;
 
-use contracts::events::Change;
 use contracts::payments;
 use contracts::reservations::{
-    InvalidField, OFFER_SECS, Refusal, Reservation, Source, State, Status, StayState, TimelineEntry,
-    TimelineEvent,
+    InvalidField, OFFER_SECS, Refusal, Reservation, Source, State, StayState, TimelineEntry, TimelineEvent,
 };
 use domain::{ReservationId, StayMail};
 use protocol::Timestamp;
 
-use self::sale::hold_limits::{self, End};
-use crate::clock::HotelClock;
-use crate::events::versions;
-use crate::folio::{Posting, refund, write_offs};
-use crate::inventory::room_nights::{self, Rooms};
-use crate::rooms::assignment;
-use crate::state::{HOTELS, RESERVATIONS, SETTINGS, Timer};
-use crate::{Effect, Occasion, Recipient, Turn, access, guests, mail_limits};
+use self::sale::hold_limits;
+use self::sale::hold_limits::End;
+use crate::folio::Posting;
+use crate::frame::access;
+use crate::frame::clock::HotelClock;
+use crate::hotel::mail_limits;
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, RESERVATIONS, SETTINGS};
+use crate::{Effect, Occasion, Recipient, Turn};
+
+pub(crate) use self::save::save;
+use self::save::{save_with, write, write_linked};
 
 /// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
 /// row without bound.
@@ -120,81 +127,6 @@ pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
     use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
     let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
     found.events().rfind(is_decisive) == Some(RevisionNotApplied)
-}
-
-/// Writes a changed reservation as its next version. `now` is the time at the hotel.
-pub(crate) fn save(turn: &mut Turn<'_>, reservation: Reservation, now: Timestamp) -> Reservation {
-    save_with(turn, reservation, Vec::new(), now)
-}
-
-/// [`save`], with `other_events` in the same message.
-fn save_with(
-    turn: &mut Turn<'_>,
-    mut reservation: Reservation,
-    other_events: Vec<Change>,
-    now: Timestamp,
-) -> Reservation {
-    // A pending change is dropped when the reservation ends or the guest checks in.
-    if reservation.status() != Status::Confirmed {
-        end_pending_change(turn, &mut reservation, now);
-    }
-    let before = find(turn, reservation.id);
-    tax_change::catch_up(turn, before.as_ref(), &mut reservation, now);
-    if !reservation.missing_transfers().is_empty() {
-        Posting::at(turn, &reservation, now).follow_portal(&mut reservation);
-    }
-    if write_offs::make_credit(&reservation) {
-        Posting::at(turn, &reservation, now).shrink_write_offs(&mut reservation);
-    }
-    refund::follow_balances(turn, &mut reservation);
-    versions::next_version(&mut reservation, now);
-    dues::credit::audit(turn, before.as_ref(), &reservation);
-    dues::collect::limit_request(&mut reservation);
-    bank::reconciliation::write_recovery_record(turn, before.as_ref(), &mut reservation);
-    let known = before.as_ref().map_or(0, |before| before.timeline.len());
-    for entry in reservation.timeline.iter_mut().skip(known) {
-        entry.by = entry.by.take().or_else(|| author(turn));
-    }
-    write(turn, before.as_ref(), reservation, other_events, now)
-}
-
-/// Writes and publishes a reservation, and returns it with its room assignments. `before` is the stored
-/// version. The `other_events` go into the same message.
-fn write(
-    turn: &mut Turn<'_>,
-    before: Option<&Reservation>,
-    mut after: Reservation,
-    mut other_events: Vec<Change>,
-    now: Timestamp,
-) -> Reservation {
-    partner::follow(turn.caller(), before, &mut after);
-    guests::matching::update(turn, before, &mut after, now, &mut other_events);
-    sale::unpaid::forget_network(&mut after);
-    let stored = write_linked(turn, before, after, other_events, now, false);
-    sale::surge::watch(turn, before, &stored, now);
-    stored
-}
-
-/// [`write()`], for a reservation that is already linked to its guest records. `is_transferred` is set if it was
-/// transferred from another server.
-fn write_linked(
-    turn: &mut Turn<'_>,
-    before: Option<&Reservation>,
-    mut after: Reservation,
-    other_events: Vec<Change>,
-    now: Timestamp,
-    is_transferred: bool,
-) -> Reservation {
-    register::entries::follow(turn, before, &mut after);
-    if !is_transferred {
-        keys::follow(turn, before, &mut after, now);
-    }
-    versions::publish(turn, before, &mut after, other_events, now);
-    crate::books::update(turn, before, &after, is_transferred);
-    lists::invoices_due::update(turn, before, &after);
-    let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
-    crate::events::stays::publish(turn, before, &stored, now);
-    stored
 }
 
 /// The author of this turn's timeline entries. `None` for services and timers.

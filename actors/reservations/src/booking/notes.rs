@@ -4,7 +4,7 @@ use contracts::reservations::{AddNote, Note, Refusal};
 
 use crate::booking::require_guest;
 use crate::guests::edit::{check_note, check_note_count};
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 use crate::{Turn, frame};
 
 #[group::handler]

@@ -14,7 +14,7 @@ use domain::ReservationId;
 use group::View;
 use protocol::Principal;
 
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 
 /// A reservation always has a name.
 const WITHHELD_NAME: &str = "Guest";

@@ -12,8 +12,11 @@ use protocol::{LostPeriod, Timestamp};
 
 use super::lost_booking;
 use crate::Turn;
-use crate::indexes::BY_EXTERNAL_ID;
-use crate::state::{ARI_WATCHES, FEEDS, HOTELS, PORTAL_PAUSES, PortalPause, Timer, WAITING_MESSAGES};
+use crate::booking::indexes::BY_EXTERNAL_ID;
+use crate::booking::trees::{PORTAL_PAUSES, PortalPause, WAITING_MESSAGES};
+use crate::inventory::trees::ARI_WATCHES;
+use crate::records::timer::Timer;
+use crate::records::{FEEDS, HOTELS};
 
 /// A pause ends so long after the last report, so that hotels sell while `channels` is down.
 const SILENCE_SECS_MAX: i64 = 600;

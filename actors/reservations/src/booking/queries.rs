@@ -13,12 +13,13 @@ use protocol::Principal;
 
 use super::cancel::Caller;
 use super::change::terms::terms;
+use crate::Reservations;
+use crate::booking::indexes::BY_NUMBER;
 use crate::documents::booking_links;
 use crate::folio::{receipt, split};
+use crate::frame::{access, clock};
 use crate::hotel::queries::hotel;
-use crate::indexes::BY_NUMBER;
-use crate::state::RESERVATIONS;
-use crate::{Reservations, access, clock};
+use crate::records::RESERVATIONS;
 
 /// How many earlier links are recognised as replaced. This limits the cost of a request.
 const EARLIER_LINKS_CHECKED: u32 = 32;
@@ -105,7 +106,7 @@ fn preview_price(view: &View<'_>, caller: &Principal, request: PreviewPrice) -> 
     }
     let hotel = hotel(view, found.hotel)?.hotel;
     let now = clock::now_in(view, found.hotel);
-    let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
+    let today = hotel.times.business_date(&crate::frame::zone::named(&hotel.time_zone), now);
     let found = split::for_change(found, request.stay)?;
     let list_total = request.quote.as_ref().map_or_else(|| found.as_quote().total, |quote| quote.total);
     let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;

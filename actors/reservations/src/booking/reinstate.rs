@@ -14,10 +14,12 @@ use super::dues::{collect, postings};
 use super::stay::{arrival, invite_to_review};
 use super::{mail_guest, record, register, save};
 use crate::blocks::pick_up;
+use crate::frame::zone;
 use crate::guests::edit::check_note_count;
-use crate::inventory::room_nights::{self, Rooms};
-use crate::state::{BLOCKS, HOTELS};
-use crate::{Occasion, Turn, frame, zone};
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::{BLOCKS, HOTELS};
+use crate::{Occasion, Turn, frame};
 
 #[group::handler]
 fn reinstate(turn: &mut Turn<'_>, request: &Reinstate) -> Result<Reservation, Refusal> {

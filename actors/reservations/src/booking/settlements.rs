@@ -4,7 +4,8 @@ use contracts::reservations::{AccountEntry, AccountItem, Refusal, ReverseCompany
 
 use super::{find, save};
 use crate::companies::ledger::last_entry;
-use crate::{Turn, clock, companies};
+use crate::frame::clock;
+use crate::{Turn, companies};
 
 #[group::handler]
 fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {

@@ -15,11 +15,13 @@ use protocol::{Principal, Timestamp};
 use super::lists::booking_index::{BY_CHECK_IN, BookingListRow};
 use super::retax::retaxed;
 use super::{find, save};
+use crate::Turn;
+use crate::booking::indexes::BOOKING_LIST;
 use crate::folio::Posting;
+use crate::frame::{access, clock, zone};
 use crate::hotel::queries;
-use crate::indexes::BOOKING_LIST;
-use crate::state::{HOTELS, RESERVATIONS, TAX_CHANGES, TaxChange, Timer};
-use crate::{Turn, access, clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, RESERVATIONS, TAX_CHANGES, TaxChange};
 
 /// The rows of the index that one turn reads.
 const ROWS_MAX: usize = 100;

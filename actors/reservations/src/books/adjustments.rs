@@ -15,10 +15,10 @@ use serde::{Deserialize, Serialize};
 
 use super::Books;
 use super::state::{CASH_DAYS, CASH_ENTRIES, REVERSED_SALES, SALES};
-use crate::indexes::ADJUSTMENTS;
+use crate::books::trees::ADJUSTMENTS;
+use crate::frame::zone;
 use crate::inventory::calendar::check_bounds;
-use crate::state::{ACCOUNT_ENTRIES, COMPANY_PAYMENTS, HOTELS};
-use crate::zone;
+use crate::records::{ACCOUNT_ENTRIES, COMPANY_PAYMENTS, HOTELS};
 
 /// The hotel, the time of the posting, the reservation, and the number of the line.
 pub(crate) type AdjustmentKey = (HotelId, Timestamp, ReservationId, u32);

@@ -6,10 +6,11 @@ use domain::{Date, Hotel, HotelId};
 
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, Sealing};
 use super::{Books, cash_book, corrections, days, first_pick_up_day, hotel_of, issued, restart};
-use crate::clock::HotelClock;
+use crate::Turn;
 use crate::events::publish;
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
 use crate::inventory::calendar::Calendar;
-use crate::{Turn, room_state, zone};
 
 /// The rows that one turn reads, so that holds go on between the turns of a large day.
 const ROWS_MAX: usize = 500;
@@ -42,7 +43,7 @@ pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) -> usize {
 
 fn seal(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let hotel = hotel_of(turn, books.hotel);
-    let rooms = room_state::closed_from(turn, hotel.id, books.sealing.date);
+    let rooms = crate::records::closed_from(turn, hotel.id, books.sealing.date);
     let mut done = 0;
     let mut closed = Vec::new();
     while books.has_days_to_seal() && done < ROWS_MAX {

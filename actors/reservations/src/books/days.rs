@@ -6,9 +6,9 @@ use group::View;
 
 use super::state::{CLOSED_DAYS, OPEN_DAYS, PAST_DAYS};
 use super::{Books, first_pick_up_day};
-use crate::clock;
+use crate::frame::clock;
 use crate::inventory::calendar::Calendar;
-use crate::room_state::closed_from_in_view;
+use crate::records::closed_from_in_view;
 
 /// One for each date, with the statistics of imports and with corrections. Each [`Measure::PickUp`] in them counts.
 pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(Date, Figures)> {

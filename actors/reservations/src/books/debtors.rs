@@ -4,7 +4,8 @@ use contracts::reservations::{ACCOUNT_ENTRY_PAGE_MAX, AccountEntryPage, ListAcco
 use group::View;
 
 use super::Books;
-use crate::state::{ACCOUNT_ENTRIES, COMPANIES, ENTRIES_BY_DATE, HOTELS};
+use crate::books::trees::ENTRIES_BY_DATE;
+use crate::records::{ACCOUNT_ENTRIES, COMPANIES, HOTELS};
 
 #[group::handler]
 fn list_entries(view: &View<'_>, request: &ListAccountEntries) -> Result<AccountEntryPage, Refusal> {

@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::state::Sealing;
-use crate::hashes::{hexadecimal, json_line, sha256};
+use crate::books::hashes::{hexadecimal, json_line, sha256};
 
 /// `M` is the name of a figure. Names are written for people and never read, so a release may change them.
 #[derive(Serialize, Deserialize)]

@@ -15,8 +15,9 @@ use serde::{Deserialize, Serialize};
 
 use super::state::{HELD_CHARGES, HOTEL_LOSSES, LOSSES};
 use crate::Turn;
-use crate::clock::{self, plus_millis};
-use crate::state::Timer;
+use crate::frame::clock;
+use crate::frame::clock::plus_millis;
+use crate::records::timer::Timer;
 
 /// How long days stay open if no manager closes the lost period.
 const OPEN_SECS: i64 = 2 * 86_400;

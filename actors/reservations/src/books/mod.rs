@@ -13,6 +13,7 @@ pub(crate) mod corrections;
 pub(crate) mod days;
 pub(crate) mod debtors;
 mod deposits;
+pub(crate) mod hashes;
 pub(crate) mod invariants;
 pub(crate) mod issued;
 pub(crate) mod losses;
@@ -22,6 +23,7 @@ mod reservation;
 pub(crate) mod restart;
 pub(crate) mod sales;
 pub(crate) mod state;
+pub(crate) mod trees;
 mod vat;
 
 use std::collections::BTreeMap;
@@ -37,9 +39,11 @@ use protocol::Timestamp;
 use self::posted::PostedFigures;
 pub(crate) use self::state::Books;
 use self::state::{BOOKS, JOURNAL, OPEN_DAYS, PAST_DAYS, POSTED, Sealing};
-use crate::clock::HotelClock;
-use crate::state::{BANK, HOTELS, Timer, period};
-use crate::{Turn, zone};
+use crate::Turn;
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
+use crate::records::timer::Timer;
+use crate::records::{BANK, HOTELS, period};
 
 /// The number of the rules by which [`reservation`] derives figures. A release that changes them raises it. The books of each hotel then
 /// [repair](restart::repair_next) their reservations, from their next posting or the end of their open day.

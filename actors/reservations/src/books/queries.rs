@@ -16,9 +16,9 @@ use protocol::Principal;
 use super::Books;
 use super::close::{add_to_balances, first_of_month};
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL};
+use crate::frame::{access, clock, zone};
 use crate::inventory::calendar::check_bounds;
-use crate::state::{BANK, COMPANIES, HOTELS};
-use crate::{access, clock, zone};
+use crate::records::{BANK, COMPANIES, HOTELS};
 
 /// A page of the chain of days ends once it has this many bytes.
 const CHAIN_PAGE_BYTES: usize = 512 << 10;

@@ -13,7 +13,7 @@ use domain::{Date, Percent, TaxKind};
 
 use super::deposits::Deposits;
 use super::{AT_ONCE, Books, Dated};
-use crate::state::period;
+use crate::records::period;
 
 /// The figures of a reservation; none if it does not belong into the books.
 pub(super) fn derive(books: &Books, reservation: &Reservation) -> Dated {

@@ -7,8 +7,10 @@ use domain::{Hotel, HotelId, ReservationId};
 
 use super::state::BOOKS;
 use super::{Books, Entering, reservation};
-use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, RESERVATIONS, TEST_CLOCKS, Timer};
-use crate::{Turn, clock, zone};
+use crate::Turn;
+use crate::frame::{clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, RESERVATIONS, TEST_CLOCKS};
 
 /// The rows that one turn reads.
 const BATCH: usize = 100;

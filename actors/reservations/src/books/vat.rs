@@ -8,7 +8,7 @@ use domain::{InvoiceId, Percent, TaxKind};
 use group::View;
 
 use super::Dated;
-use crate::state::INVOICES;
+use crate::records::INVOICES;
 
 /// Once all charges are invoiced, the valid invoices have the VAT of the reservation's figures at each rate, before their rounding.
 pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figures: &Dated) -> bool {

@@ -11,8 +11,9 @@ use contracts::scope;
 use domain::{CompanyId, Hotel, HotelId, RatePlanId};
 use protocol::Urgency;
 
-use crate::state::{COMPANIES, COMPANY_CODES, HOTELS};
-use crate::{Turn, access, clock, events};
+use crate::frame::{access, clock};
+use crate::records::{COMPANIES, COMPANY_CODES, HOTELS};
+use crate::{Turn, events};
 
 /// DATEV's debtors have the numbers 10000 to 69999. The first is often a collective account.
 const FIRST_DEBTOR: u32 = 10_001;

@@ -6,7 +6,7 @@ use contracts::reservations::{AccountEntry, AccountItem, Reservation};
 use domain::{CompanyId, HotelId, InvoiceId, TaxKind};
 use group::View;
 
-use crate::state::{
+use crate::records::{
     ACCOUNT_ENTRIES, COMPANIES, COMPANY_PAYMENTS, HOTELS, INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES,
     OPEN_ITEMS,
 };

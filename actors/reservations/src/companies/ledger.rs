@@ -12,11 +12,12 @@ use protocol::Timestamp;
 
 use super::counts;
 use crate::books::{Books, Entering};
-use crate::state::{
-    ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS, INVOICES, INVOICES_BY_CHANGE,
-    LAST_ACCOUNT_ENTRY, OPEN_ITEMS,
+use crate::companies::trees::{ENTRIES_BY_INVOICE, LAST_ACCOUNT_ENTRY};
+use crate::frame::{clock, zone};
+use crate::records::{
+    ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, HOTELS, INVOICES, INVOICES_BY_CHANGE, OPEN_ITEMS,
 };
-use crate::{Turn, clock, events, zone};
+use crate::{Turn, events};
 
 /// The account of a company during a turn.
 #[derive(Debug, Clone, Copy)]
@@ -226,7 +227,7 @@ pub(crate) fn anonymise(turn: &mut Turn<'_>, id: InvoiceId) {
         return;
     };
     let hotel = turn.get(&HOTELS, &invoice.content.hotel);
-    crate::invoice_erasure::anonymise(turn, id);
+    crate::guests::invoice_erasure::anonymise(turn, id);
     if let Some((row, mut entry)) = hotel.zip(entry_of(turn, id)) {
         let ledger = Ledger::of(turn, &row.hotel, entry.company);
         ledger.store(turn, &mut entry);
@@ -238,7 +239,7 @@ fn event(turn: &Turn<'_>, hotel: HotelId, entry: &AccountEntry, is_new: bool) ->
     match &entry.item {
         AccountItem::Document { document, due_on, paid, counterpart, .. } => {
             let other = counterpart.as_ref().map(|other| other.id);
-            let stored = turn.get(&crate::state::INVOICES, &document.id);
+            let stored = turn.get(&crate::records::INVOICES, &document.id);
             let is_test = stored.map_or(entry.test_bank.is_some(), |invoice| invoice.content.is_test);
             let invoice = InvoiceChange {
                 id: document.id,

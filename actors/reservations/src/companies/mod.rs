@@ -10,6 +10,7 @@ pub(crate) mod payments;
 pub(crate) mod queries;
 pub(crate) mod settlements;
 pub(crate) mod statement;
+pub(crate) mod trees;
 pub(crate) mod write_offs;
 
 use contracts::payments::BankMode;
@@ -17,7 +18,7 @@ use contracts::reservations::{Company, CompanyRefusal, Refusal};
 use domain::{CompanyId, HotelId};
 
 use crate::Turn;
-use crate::state::COMPANIES;
+use crate::records::COMPANIES;
 
 pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, id: CompanyId) -> Result<Company, Refusal> {
     turn.get(&COMPANIES, &(hotel, id)).ok_or(Refusal::Company(CompanyRefusal::NotFound))

@@ -13,10 +13,11 @@ use domain::{CompanyId, Hotel, HotelId, InvoiceId, Money};
 
 use super::ledger::{Ledger, entry_of};
 use super::write_offs;
+use crate::Turn;
+use crate::frame::access;
+use crate::frame::money_log::audit;
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
-use crate::money_log::audit;
-use crate::state::HOTELS;
-use crate::{Turn, access};
+use crate::records::HOTELS;
 
 const TOO_MANY: Refusal =
     Refusal::Company(CompanyRefusal::TooManyAllocations { max: ALLOCATIONS_MAX as u32 });

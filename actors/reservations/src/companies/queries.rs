@@ -13,9 +13,11 @@ use group::View;
 use protocol::Principal;
 
 use super::counts;
-use crate::indexes::{UNINVOICED, UNSETTLED};
-use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS};
-use crate::{access, clock, hotel, zone};
+use crate::companies::trees::UNSETTLED;
+use crate::frame::{access, clock, zone};
+use crate::hotel;
+use crate::records::indexes::UNINVOICED;
+use crate::records::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS};
 
 /// Refuses callers who may read neither the hotel's reservations nor its invoices.
 pub(crate) fn require_reader(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {

@@ -7,7 +7,7 @@ use contracts::reservations::{
 
 use super::payments;
 use crate::Turn;
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 
 const NOTHING: Refusal =
     Refusal::Company(CompanyRefusal::NothingToSettle { max: INVOICED_BOOKINGS_MAX as u32 });

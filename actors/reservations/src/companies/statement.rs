@@ -11,10 +11,10 @@ use protocol::Principal;
 
 use super::counts;
 use super::queries::{hotel_of, open_items};
+use crate::companies::trees::BY_COMPANY;
 use crate::hotel::queries::business_date;
-use crate::indexes::BY_COMPANY;
 use crate::inventory::calendar::check_bounds;
-use crate::state::{ACCOUNT_ENTRIES, BANK, RESERVATIONS};
+use crate::records::{ACCOUNT_ENTRIES, BANK, RESERVATIONS};
 
 const TOO_LONG: Refusal =
     Refusal::Company(CompanyRefusal::PeriodTooLong { rows_max: STATEMENT_ROWS_MAX as u32 });

@@ -12,7 +12,8 @@ use domain::{CompanyId, Percent};
 use super::ledger::Ledger;
 use super::payments::{checked_reason, open_with};
 use crate::Turn;
-use crate::state::{BAD_DEBTS, INVOICES};
+use crate::companies::trees::BAD_DEBTS;
+use crate::records::INVOICES;
 
 #[group::handler]
 fn write_off(turn: &mut Turn<'_>, request: &WriteOffCompanyItem) -> Result<AccountEntry, Refusal> {
@@ -29,7 +30,7 @@ fn write_off(turn: &mut Turn<'_>, request: &WriteOffCompanyItem) -> Result<Accou
         return Err(CompanyRefusal::WriteOffOfCredit.into());
     }
     // No writes above this line, no refusals below it.
-    crate::money_log::audit(turn, SecurityKind::WrittenOff, hotel.id, None, request.amount);
+    crate::frame::money_log::audit(turn, SecurityKind::WrittenOff, hotel.id, None, request.amount);
     Ok(post(turn, ledger, item, request.kind, request.amount.amount, reason))
 }
 

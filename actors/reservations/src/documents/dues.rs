@@ -115,7 +115,8 @@ impl Dues {
             ));
         }
         for charge in &self.scheduled {
-            let day = crate::zone::today(&crate::zone::named(&reservation.time_zone), charge.at);
+            let day =
+                crate::frame::zone::today(&crate::frame::zone::named(&reservation.time_zone), charge.at);
             let amount = amount(charge.amount);
             let date = language::date(locale, day.civil(), language::DateStyle::Short);
             rows.push(match card {

@@ -7,8 +7,9 @@ use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Pr
 use protocol::Timestamp;
 
 use super::booking_links::BookingLinks;
-use super::rooms::{self, Reader, Room};
-use crate::zone;
+use super::rooms;
+use super::rooms::{Reader, Room};
+use crate::frame::zone;
 
 /// The file, in the guest's language. It contains no secret link, because calendars are shared.
 pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Hotel) -> String {

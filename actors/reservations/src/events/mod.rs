@@ -14,7 +14,7 @@ use domain::{HotelId, Money};
 use protocol::Timestamp;
 
 use crate::Turn;
-use crate::state::{BANK, HotelRow};
+use crate::records::{BANK, HotelRow};
 
 /// Publishes a hotel's events, in order. `at` is the time at the hotel.
 pub(crate) fn publish(turn: &mut Turn<'_>, hotel: HotelId, at: Timestamp, changes: Vec<Change>) {

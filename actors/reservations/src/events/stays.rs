@@ -9,9 +9,11 @@ use domain::{Date, ReservationId};
 use protocol::Timestamp;
 
 use super::doors::{LocalTime, periods};
-use crate::clock::{self, HotelClock};
-use crate::state::{RESERVATIONS, ROOM_TYPES, ROOMS, Timer};
-use crate::{Turn, events, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::{clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::{Turn, events};
 
 /// Publishes the stay events of a reservation that was written. They go in a separate message, because rooms
 /// are assigned only during the write.

@@ -10,7 +10,7 @@ use domain::InvoiceId;
 use group::View;
 use protocol::Timestamp;
 
-use crate::state::{INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES};
+use crate::records::{INVOICES, INVOICES_BY_CHANGE, OPEN_INVOICES};
 use crate::{Turn, events};
 
 /// Increments the version of a changed reservation, and sets `updated_at`. `now` is the time at the hotel.

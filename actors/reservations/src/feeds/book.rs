@@ -9,7 +9,7 @@ use domain::StayDates;
 use crate::Turn;
 use crate::booking::{external, find};
 use crate::inventory::calendar::check_bounds;
-use crate::state::{FEEDS, ROOMS};
+use crate::records::{FEEDS, ROOMS};
 
 #[group::handler]
 fn book(turn: &mut Turn<'_>, request: BookClosure) -> Result<Reservation, Refusal> {

@@ -5,16 +5,18 @@ use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{FeedReading, ForgetFeed, NightSet, ReportFeed, Room};
 use domain::{Date, HotelId};
 
-use super::rules::{self, Moment};
-use super::{horizon, is_sold_out};
+use super::rules::Moment;
+use super::{horizon, is_sold_out, rules};
+use crate::Turn;
 use crate::booking::find;
-use crate::feed_state::{FeedNights, FeedState};
+use crate::chart::segments::Row;
+use crate::chart::{chart_changes, segments};
+use crate::frame::{clock, zone};
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::rooms::segments::{self, Row};
+use crate::records::feed::{FeedNights, FeedState};
+use crate::records::{FEEDS, HOTELS, ROOMS};
 use crate::rooms::{assignment, closures};
-use crate::state::{FEEDS, HOTELS, ROOMS};
-use crate::{Turn, chart_changes, clock, zone};
 
 #[group::handler]
 fn report(turn: &mut Turn<'_>, request: ReportFeed) {

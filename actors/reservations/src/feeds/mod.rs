@@ -18,13 +18,14 @@ use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 use protocol::Principal;
 
-use crate::access;
-use crate::feed_state::FeedState;
+use crate::chart::segments;
+use crate::chart::segments::Row;
+use crate::frame::access;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::{Calendar, check_bounds};
+use crate::records::feed::FeedState;
+use crate::records::{FEEDS, RESERVATIONS, ROOMS};
 use crate::rooms::closures;
-use crate::rooms::segments::{self, Row};
-use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 
 /// The range of nights that incoming and outgoing feeds cover.
 const fn horizon(today: Date) -> Nights {

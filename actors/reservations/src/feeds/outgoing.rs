@@ -14,11 +14,12 @@ use protocol::Timestamp;
 
 use super::{horizon, is_of_portal, is_sold_out, stays_on};
 use crate::booking::portal_pause;
+use crate::chart::segments;
 use crate::documents::ics;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::rooms::{closures, segments, signature};
-use crate::state::{FEEDS, ROOMS};
+use crate::records::{FEEDS, ROOMS};
+use crate::rooms::{closures, signature};
 use crate::{Reservations, Turn};
 
 #[group::handler]
@@ -120,7 +121,7 @@ pub fn file(room: RoomId, periods: &[BusyPeriod], host: &str, now: Timestamp) ->
         };
         let owner = reservation.map_or_else(
             || "closed".to_owned(),
-            |id| format!("{:016x}", crate::state::short_hash(&id.to_string())),
+            |id| format!("{:016x}", crate::records::short_hash(&id.to_string())),
         );
         calendar.push(
             Event::new()

@@ -13,7 +13,7 @@ use domain::Date;
 use protocol::Timestamp;
 
 use super::horizon;
-use crate::feed_state::FeedNights;
+use crate::records::feed::FeedNights;
 
 /// The maximum number of nights that one fetch reopens immediately. Nine in ten cancellations in real feeds
 /// are no longer than this.

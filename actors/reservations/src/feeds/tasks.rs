@@ -10,12 +10,13 @@ use group::View;
 
 use super::{closed_rooms, horizon, is_of_portal, stays_on};
 use crate::Turn;
-use crate::feed_state::FeedState;
+use crate::chart::segments;
+use crate::chart::segments::Row;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
+use crate::records::feed::FeedState;
+use crate::records::{FEEDS, RESERVATIONS, ROOMS};
 use crate::rooms::closures;
-use crate::rooms::segments::{self, Row};
-use crate::state::{FEEDS, RESERVATIONS, ROOMS};
 
 /// A hotel's feed tasks. `rooms` are its rooms that have feeds.
 pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {

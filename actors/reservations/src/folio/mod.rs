@@ -29,8 +29,9 @@ use contracts::reservations::{
 use domain::{BookedExtra, Date, TaxAmount};
 use protocol::Timestamp;
 
-use crate::state::ROOM_TYPES;
-use crate::{Turn, zone};
+use crate::Turn;
+use crate::frame::zone;
+use crate::records::ROOM_TYPES;
 
 /// The number of lines that a folio can have beside those of its nights.
 pub(crate) const LINES_MAX: usize = 2000;

@@ -7,8 +7,9 @@ use domain::{HotelMethod, Money, PaymentId, ReservationId};
 
 use super::Posting;
 use super::payment::{leave_to_staff, reduce_paid_at_hotel};
+use crate::Turn;
+use crate::frame::clock;
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::{Turn, clock};
 
 /// Returns the overpayment of all payers, and orders the refund of the part that came by card. The rest stays credit until staff pays it
 /// out.

@@ -5,8 +5,9 @@ use contracts::scope;
 use group::View;
 use protocol::Principal;
 
-use crate::access;
-use crate::state::{GUESTS, GUESTS_BY_CHANGE, HOTELS, REMOVED_GUESTS};
+use crate::frame::access;
+use crate::guests::trees::{GUESTS, GUESTS_BY_CHANGE, REMOVED_GUESTS};
+use crate::records::HOTELS;
 
 /// A guest who changes between two pages moves to the end, so none is skipped.
 #[group::handler]

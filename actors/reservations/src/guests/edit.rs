@@ -10,8 +10,9 @@ use domain::text::is_blank;
 use domain::{GuestId, HotelId};
 
 use super::{find, new_record, put};
-use crate::state::HOTELS;
-use crate::{Turn, access, clock, events};
+use crate::frame::{access, clock};
+use crate::records::HOTELS;
+use crate::{Turn, events};
 
 #[group::handler]
 pub(crate) fn create(turn: &mut Turn<'_>, request: CreateGuest) -> Result<GuestRecord, Refusal> {

@@ -6,7 +6,8 @@ use domain::{GuestId, HotelId};
 use protocol::{Personal, Timestamp};
 
 use super::{delete, find, has_reservation, put};
-use crate::{Turn, clock, events};
+use crate::frame::clock;
+use crate::{Turn, events};
 
 #[group::handler]
 fn erase_record(turn: &mut Turn<'_>, request: &EraseGuestRecord) {

@@ -7,8 +7,9 @@ use contracts::reservations::{GuestRecord, InvalidField, Reservation};
 use protocol::Timestamp;
 
 use super::{find, matching, put};
-use crate::state::GUESTS;
-use crate::{Turn, clock, events};
+use crate::frame::clock;
+use crate::guests::trees::GUESTS;
+use crate::{Turn, events};
 
 /// Adds a record whose id is new.
 pub(crate) fn insert(turn: &mut Turn<'_>, record: GuestRecord) -> Result<(), InvalidField> {

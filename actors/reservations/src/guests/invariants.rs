@@ -4,7 +4,7 @@ use contracts::reservations::Reservation;
 use group::View;
 
 use super::matching;
-use crate::state::GUESTS;
+use crate::guests::trees::GUESTS;
 
 /// From confirmation until erasure, a reservation and each of its named rooms refer to a guest record of the
 /// same hotel.

@@ -18,9 +18,9 @@ use domain::{GuestId, HotelId, ReservationId};
 use protocol::Timestamp;
 
 use super::{delete, find, new_record, put, search_terms, with_term};
-use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::GUESTS;
-use crate::{Turn, access};
+use crate::Turn;
+use crate::frame::access;
+use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS};
 
 /// Updates the guest records when a reservation is written, and adds their events to `events`. `before` is
 /// the stored reservation.

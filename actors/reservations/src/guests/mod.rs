@@ -6,8 +6,10 @@ pub(crate) mod edit;
 pub(crate) mod erase;
 pub(crate) mod import;
 pub(crate) mod invariants;
+pub(crate) mod invoice_erasure;
 pub(crate) mod matching;
 pub(crate) mod search_terms;
+pub(crate) mod trees;
 
 use contracts::events::{Change, EventObject, EventType};
 use contracts::reservations::{ContactDetails, GuestRecord};
@@ -16,8 +18,7 @@ use protocol::Timestamp;
 
 use self::search_terms::Term;
 use crate::Turn;
-use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::{GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
+use crate::guests::trees::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
 
 /// The maximum number of records with the same email address or phone number that a turn reads.
 const CANDIDATES_MAX: usize = 16;

@@ -1,4 +1,4 @@
-//! The search terms under which a guest is indexed in [`GUEST_TERMS`](crate::state::GUEST_TERMS).
+//! The search terms under which a guest is indexed in [`GUEST_TERMS`](crate::guests::trees::GUEST_TERMS).
 
 use std::collections::BTreeSet;
 

@@ -6,11 +6,12 @@ use contracts::reservations::{COMPANIES_MAX, CurrencyUse, Refusal, STATEMENT_ROW
 use domain::{Date, Hotel};
 
 use super::discontinue::first_taken;
-use crate::indexes::UNINVOICED;
+use crate::Turn;
+use crate::frame::zone;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::{BANK, COMPANIES, OPEN_ITEMS};
-use crate::{Turn, zone};
+use crate::records::indexes::UNINVOICED;
+use crate::records::{BANK, COMPANIES, OPEN_ITEMS};
 
 pub(crate) fn check_change(turn: &Turn<'_>, before: &Hotel, hotel: &Hotel) -> Result<(), Refusal> {
     if before.currency == hotel.currency {

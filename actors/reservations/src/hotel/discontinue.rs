@@ -6,10 +6,11 @@ use contracts::search::UpdateNights;
 use domain::{Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
 
 use super::limits::{RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
+use crate::Turn;
+use crate::frame::zone;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::CALENDAR;
-use crate::{Turn, zone};
+use crate::inventory::trees::CALENDAR;
 
 /// The entries removed from the hotel's record.
 #[derive(Debug, Default)]
@@ -78,7 +79,7 @@ pub(crate) fn first_taken(turn: &Turn<'_>, hotel: &Hotel, room_type: RoomTypeId)
 /// Deletes the calendar prices and restrictions of removed rate plans, which every hold would otherwise read.
 pub(crate) fn remove_prices(turn: &mut Turn<'_>, hotel: HotelId, removed: &Removed) {
     // No time zone has an earlier night on sale.
-    let first = crate::state::period::day(turn.now()).plus_days(-2);
+    let first = crate::records::period::day(turn.now()).plus_days(-2);
     for (room_type, plan) in &removed.rate_plans {
         let mut changed = Vec::new();
         for (key, mut row) in rows_from(turn, *room_type, first) {

@@ -8,8 +8,10 @@ use contracts::reservations::Refusal;
 use contracts::scope;
 use domain::{Hotel, HotelId};
 
-use crate::state::{HOTELS, HotelRow, Timer};
-use crate::{Effect, Turn, access, zone};
+use crate::frame::{access, zone};
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, HotelRow};
+use crate::{Effect, Turn};
 
 /// The mail has the data of all guests. Each change of it is logged, and only those who may read bookings can direct it.
 pub(super) fn check_change(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) -> Result<(), Refusal> {

@@ -4,8 +4,9 @@ use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{BeginExport, Refusal};
 use contracts::scope;
 
-use crate::state::HOTELS;
-use crate::{Turn, access};
+use crate::Turn;
+use crate::frame::access;
+use crate::records::HOTELS;
 
 #[group::handler]
 fn begin(turn: &mut Turn<'_>, request: &BeginExport) -> Result<(), Refusal> {

@@ -8,7 +8,7 @@ use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, StayMail};
 
 use crate::Turn;
-use crate::indexes::BY_CHANGE;
+use crate::records::indexes::BY_CHANGE;
 
 /// The longest name of a room type, a rate plan or a charge. Only a translation of it can be longer.
 const NAME_CHARS_MAX: usize = 80;

@@ -15,11 +15,14 @@ use domain::{Cancellation, Hotel, HotelId, PaymentDue, Penalty, RatePlan, RoomTy
 
 use super::discontinue::Removed;
 use super::{currency, discontinue};
+use crate::frame::{access, clock, zone};
 use crate::inventory::ari_watch;
 use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
-use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange, Timer};
-use crate::{Turn, access, clock, events, zone};
+use crate::inventory::trees::CALENDAR;
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange};
+use crate::{Turn, events};
 
 #[group::handler]
 fn import(turn: &mut Turn<'_>, request: ImportHotels) -> Result<Imported, Refusal> {
@@ -147,7 +150,7 @@ fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted),
     if hotel
         .promotions
         .iter()
-        .any(|one| turn.has(&crate::state::COMPANY_CODES, &(hotel.id, one.code.clone())))
+        .any(|one| turn.has(&crate::records::COMPANY_CODES, &(hotel.id, one.code.clone())))
     {
         return Err(contracts::reservations::CompanyRefusal::CodeTaken.into());
     }
@@ -158,7 +161,7 @@ fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted),
     log_acknowledgements(turn, found.as_ref().map(|row| &row.hotel), &hotel);
     if let Some(row) = &found {
         super::mailed_texts::audit(turn, &row.hotel, &hotel);
-        crate::relaxed::audit_settings(turn, &row.hotel, &hotel);
+        crate::frame::settings_log::audit_settings(turn, &row.hotel, &hotel);
         crate::books::restart::follow_hotel(turn, &row.hotel, &hotel);
     }
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {

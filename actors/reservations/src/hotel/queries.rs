@@ -9,9 +9,10 @@ use domain::{Date, Hotel, HotelId};
 use group::View;
 use protocol::Principal;
 
-use crate::indexes::DEADLINES;
-use crate::state::{ARI_WATCHES, BLOCKS_BY_END, COMPANIES, ENQUIRIES, FEEDS, HOTELS, HotelRow};
-use crate::{access, clock, zone};
+use crate::frame::{access, clock, zone};
+use crate::inventory::trees::ARI_WATCHES;
+use crate::records::indexes::DEADLINES;
+use crate::records::{BLOCKS_BY_END, COMPANIES, ENQUIRIES, FEEDS, HOTELS, HotelRow};
 
 pub(crate) fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
     view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)

@@ -8,7 +8,9 @@ use domain::{Date, HotelId};
 use super::put;
 use crate::Turn;
 use crate::inventory::chunk::{NIGHTS, night_at, place};
-use crate::state::{CALENDAR, HOTELS, Timer};
+use crate::inventory::trees::CALENDAR;
+use crate::records::HOTELS;
+use crate::records::timer::Timer;
 
 #[group::handler]
 fn begin(turn: &mut Turn<'_>, _: Reindex) {

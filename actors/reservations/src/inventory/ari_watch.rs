@@ -6,8 +6,11 @@ use contracts::channels::AriChanged;
 use contracts::reservations::{Nights, WatchAri};
 use domain::{HotelId, RoomTypeId, TimeOfDay};
 
-use crate::state::{ARI_WATCHES, AriWatch, HOTELS, Timer};
-use crate::{Turn, clock, zone};
+use crate::Turn;
+use crate::frame::{clock, zone};
+use crate::inventory::trees::{ARI_WATCHES, AriWatch};
+use crate::records::HOTELS;
+use crate::records::timer::Timer;
 
 /// Longer than any day.
 pub(crate) const TIMER_SECS_MAX: i64 = 2 * 86_400;

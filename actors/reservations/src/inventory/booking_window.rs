@@ -5,7 +5,7 @@ use domain::{Date, HotelTimes, StayDates};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::zone;
+use crate::frame::zone;
 
 /// The dates that are on sale to one caller.
 #[derive(Debug, Clone, Copy)]

@@ -12,7 +12,7 @@ use group::{Outgoing, View};
 use super::ari_watch;
 use super::chunk::{Chunk, place};
 use crate::Turn;
-use crate::state::CALENDAR;
+use crate::inventory::trees::CALENDAR;
 
 /// The last day that a calendar can contain: 2100-01-01, in days since 1970-01-01.
 const LAST_DAY: i32 = 47_482;

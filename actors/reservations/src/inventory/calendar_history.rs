@@ -10,8 +10,9 @@ use domain::{Date, Days, HotelId};
 
 use super::calendar::Calendar;
 use super::set_calendar;
-use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE, REPLACED_NIGHTS};
-use crate::{Turn, clock};
+use crate::Turn;
+use crate::frame::clock;
+use crate::inventory::trees::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE, REPLACED_NIGHTS};
 
 /// The number of edits per row of [`REPLACED_NIGHTS`]. Rows are kept to a few kilobytes, because the store
 /// reads a row together with its neighbours.

@@ -7,7 +7,8 @@ use contracts::reservations::{
 use group::View;
 
 use super::calendar::{Calendar, check_bounds};
-use crate::state::{CALENDAR_CHANGES, HOTELS, LAST_CALENDAR_CHANGE};
+use crate::inventory::trees::{CALENDAR_CHANGES, LAST_CALENDAR_CHANGE};
+use crate::records::HOTELS;
 
 #[group::handler]
 fn get_calendar(view: &View<'_>, request: &GetCalendar) -> Result<Vec<CalendarNight>, Refusal> {

@@ -6,5 +6,7 @@ pub(crate) mod calendar;
 pub(crate) mod calendar_history;
 pub(crate) mod calendar_queries;
 pub(crate) mod chunk;
+pub(crate) mod configure;
 pub(crate) mod room_nights;
 pub(crate) mod set_calendar;
+pub(crate) mod trees;

@@ -9,8 +9,9 @@ use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
 use protocol::Timestamp;
 
 use super::calendar::Calendar;
-use crate::state::{BLOCKS, ROOM_TYPES};
-use crate::{Turn, chart_changes};
+use crate::Turn;
+use crate::chart::chart_changes;
+use crate::records::{BLOCKS, ROOM_TYPES};
 
 /// The rooms that a reservation uses. The two counts differ after an upgrade.
 #[derive(Default)]

@@ -13,9 +13,11 @@ use domain::{Currency, Date, Hotel, HotelId, RatePlanId, RoomType, RoomTypeId, R
 
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
-use crate::money_log::is_given_away;
-use crate::state::{HOTELS, LAST_CALENDAR_CHANGE};
-use crate::{Turn, clock, events, relaxed};
+use crate::frame::money_log::is_given_away;
+use crate::frame::{clock, settings_log};
+use crate::inventory::trees::LAST_CALENDAR_CHANGE;
+use crate::records::HOTELS;
+use crate::{Turn, events};
 
 #[group::handler]
 fn set_calendar(turn: &mut Turn<'_>, request: SetCalendar) -> Result<CalendarOutcome, Refusal> {
@@ -33,7 +35,7 @@ fn set_calendar(turn: &mut Turn<'_>, request: SetCalendar) -> Result<CalendarOut
     let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?.hotel;
     let gives_away = |edit: &CalendarEdit| {
         let usual =
-            hotel.room_types.iter().find(|one| one.id == edit.room_type).and_then(relaxed::lowest_price);
+            hotel.room_types.iter().find(|one| one.id == edit.room_type).and_then(settings_log::lowest_price);
         edit.change
             .prices
             .iter()
@@ -41,7 +43,7 @@ fn set_calendar(turn: &mut Turn<'_>, request: SetCalendar) -> Result<CalendarOut
             .any(|(usual, price)| is_given_away(usual, price))
     };
     if request.edits.iter().any(gives_away) {
-        relaxed::audit(turn, hotel.id);
+        settings_log::audit(turn, hotel.id);
     }
     calendar_history::record(turn, request, replaced);
     Ok(CalendarOutcome { version: outcome.version.wrapping_add(1), ..outcome })

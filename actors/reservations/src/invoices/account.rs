@@ -12,13 +12,14 @@ use protocol::codec;
 
 use super::issue::seller;
 use super::{addressee, chain, lines, paid_part};
-use crate::Turn;
-use crate::access::{require_staff, require_version};
 use crate::booking::{find, save};
 use crate::companies::ledger::{Ledger, entry_of};
-use crate::companies::{self, payments};
-use crate::indexes::UNINVOICED;
-use crate::state::{INVOICES, LETTERHEADS};
+use crate::companies::payments;
+use crate::frame::access::{require_staff, require_version};
+use crate::invoices::trees::LETTERHEADS;
+use crate::records::INVOICES;
+use crate::records::indexes::UNINVOICED;
+use crate::{Turn, companies};
 
 /// The maximum number of index rows read. Rows of test bookings from before going live are skipped.
 const ROWS_MAX: usize = 10 * INVOICED_BOOKINGS_MAX;

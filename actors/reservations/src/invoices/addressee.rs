@@ -5,8 +5,10 @@ use contracts::reservations::{GuestRecord, Invoice, InvoiceForm, Payer, Reservat
 use domain::{CompanyId, GuestId};
 use protocol::Timestamp;
 
-use crate::state::{COMPANIES, GUESTS, RESERVATIONS};
-use crate::{Effect, Turn, mail_limits};
+use crate::guests::trees::GUESTS;
+use crate::hotel::mail_limits;
+use crate::records::{COMPANIES, RESERVATIONS};
+use crate::{Effect, Turn};
 
 pub(crate) fn email_of(
     reservation: &Reservation,

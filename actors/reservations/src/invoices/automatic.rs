@@ -13,10 +13,11 @@ use crate::Turn;
 use crate::booking::register::entries::home_of;
 use crate::booking::{find, save};
 use crate::books::state::BOOKS;
-use crate::clock::{self, HotelClock};
-use crate::state::{
-    BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, RESERVATIONS, Timer,
-};
+use crate::frame::clock;
+use crate::frame::clock::HotelClock;
+use crate::invoices::trees::{INVOICE_SEQUENCE, LAST_INVOICE, LETTERHEADS};
+use crate::records::timer::Timer;
+use crate::records::{BANK, HOTELS, INVOICES, INVOICES_DUE, RESERVATIONS};
 
 /// The number of rooms invoiced per turn, so that a busy day's invoicing does not block holds.
 const ROOMS_MAX: usize = 25;

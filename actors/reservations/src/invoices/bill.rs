@@ -13,7 +13,7 @@ use super::issue::{address_of, language_of, stay_of};
 use super::lines;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::{hotel_time, instant};
-use crate::zone;
+use crate::frame::zone;
 
 const TEMPLATE: &str = include_str!("../../templates/bill.md");
 

@@ -8,7 +8,8 @@ use protocol::codec;
 use super::issued;
 use crate::Turn;
 use crate::books::{Entering, losses};
-use crate::state::{INVOICES, ISSUED_INVOICES, LAST_INVOICE, LastInvoice, LastNumber};
+use crate::invoices::trees::{LAST_INVOICE, LastInvoice, LastNumber};
+use crate::records::{INVOICES, ISSUED_INVOICES};
 
 /// The prefix of test documents' numbers.
 const TEST_PREFIX: &str = "TEST-";
@@ -81,7 +82,7 @@ const fn last_number<'a>(last: &'a mut LastInvoice, next: &InvoiceContent) -> &'
     }
 }
 
-/// The key of a letterhead in [`crate::state::LETTERHEADS`].
+/// The key of a letterhead in [`crate::invoices::trees::LETTERHEADS`].
 pub(super) fn letterhead_hash(letterhead: &str) -> u128 {
     codec::hash128(&[letterhead.as_bytes()])
 }

@@ -10,11 +10,13 @@ use contracts::reservations::{
 
 use super::chain;
 use super::issued::is_unchanged;
+use crate::Turn;
 use crate::booking::{find, save};
 use crate::books::Entering;
+use crate::frame::clock;
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::state::{INVOICES, INVOICES_BY_CHANGE, LAST_INVOICE, LETTERHEADS};
-use crate::{Turn, clock};
+use crate::invoices::trees::{LAST_INVOICE, LETTERHEADS};
+use crate::records::{INVOICES, INVOICES_BY_CHANGE};
 
 #[group::handler]
 fn import_invoices(turn: &mut Turn<'_>, request: ImportInvoices) -> Result<(), Refusal> {

@@ -13,7 +13,8 @@ use super::account::{item, mark_cancelled};
 use crate::Turn;
 use crate::booking::{find, save, settlements};
 use crate::companies::ledger::{Ledger, last_entry};
-use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE};
+use crate::companies::trees::ENTRIES_BY_INVOICE;
+use crate::records::{ACCOUNT_ENTRIES, INVOICES, INVOICES_BY_CHANGE};
 
 /// Adds the next entry to a company's account. A refusal discards the turn's writes.
 pub(crate) fn insert(

@@ -8,10 +8,11 @@ use group::View;
 
 use super::chain::{after, follows, letterhead_hash};
 use super::issued::is_unchanged;
-use crate::indexes::{MISSING_INVOICES, OUTDATED_INVOICES, STAYS_IN_DOUBT};
-use crate::state::{
-    INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, ISSUED_INVOICES, LAST_INVOICE, LETTERHEADS, LastInvoice,
+use crate::invoices::trees::{
+    INVOICE_SEQUENCE, LAST_INVOICE, LETTERHEADS, LastInvoice, OUTDATED_INVOICES, STAYS_IN_DOUBT,
 };
+use crate::records::indexes::MISSING_INVOICES;
+use crate::records::{INVOICES, INVOICES_DUE, ISSUED_INVOICES};
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {

@@ -9,11 +9,13 @@ use domain::text::is_language_tag;
 use domain::{Date, DocumentNumber, Hotel, InvoiceId};
 
 use super::{chain, lines, paid_part, status};
-use crate::access::require_version;
 use crate::booking::dues::collect;
 use crate::booking::{require_guest, save};
-use crate::state::{HOTELS, INVOICES, LETTERHEADS};
-use crate::{Turn, clock, frame, zone};
+use crate::frame::access::require_version;
+use crate::frame::{clock, zone};
+use crate::invoices::trees::LETTERHEADS;
+use crate::records::{HOTELS, INVOICES};
+use crate::{Turn, frame};
 
 #[group::handler]
 fn issue_invoice(turn: &mut Turn<'_>, request: IssueInvoice) -> Result<InvoiceStatus, Refusal> {

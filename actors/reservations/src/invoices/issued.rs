@@ -20,7 +20,7 @@ use protocol::Personal as _;
 use serde::{Deserialize, Serialize};
 
 use super::{document, xml};
-use crate::hashes::{hexadecimal, json_line, sha256};
+use crate::books::hashes::{hexadecimal, json_line, sha256};
 
 #[derive(Serialize, Deserialize)]
 struct Link {

@@ -20,6 +20,7 @@ mod lines;
 mod paid_part;
 pub(crate) mod queries;
 mod rounding;
+pub(crate) mod trees;
 pub(crate) mod xml;
 
 use contracts::reservations::{Invoice, InvoiceStatus, Reservation};

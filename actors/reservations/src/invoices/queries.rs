@@ -10,11 +10,12 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::status;
-use crate::access;
 use crate::companies::queries::require_reader;
-use crate::state::{
-    ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE,
-    ISSUED_INVOICES, LETTERHEADS, OPEN_INVOICES, RESERVATIONS,
+use crate::companies::trees::ENTRIES_BY_INVOICE;
+use crate::frame::access;
+use crate::invoices::trees::{INVOICE_SEQUENCE, INVOICES_BY_DATE, LETTERHEADS};
+use crate::records::{
+    ACCOUNT_ENTRIES, INVOICES, INVOICES_BY_CHANGE, ISSUED_INVOICES, OPEN_INVOICES, RESERVATIONS,
 };
 
 /// A page of originals ends once its texts have this many bytes.
@@ -149,5 +150,5 @@ fn invoiced(view: &View<'_>, caller: &Principal, id: domain::ReservationId) -> R
             .iter()
             .any(|scope| access::may_reach(caller, found, scope))
     };
-    view.get(&crate::state::RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
+    view.get(&crate::records::RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
 }

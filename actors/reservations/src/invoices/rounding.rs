@@ -6,7 +6,7 @@ use domain::{TaxKey, TaxKind};
 
 use crate::Turn;
 use crate::books::{Books, Dated, Entering};
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 
 /// Posts a new invoice's rounding differences, or reverses them for a credit note.
 pub(super) fn enter(turn: &mut Turn<'_>, content: &InvoiceContent, entering: Entering) {

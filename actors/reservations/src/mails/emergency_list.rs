@@ -7,8 +7,8 @@ use mail::{Attachment, Message};
 use protocol::Timestamp;
 
 use super::{MailError, Mails, TIMEOUT, hotel_address};
+use crate::records::HOTELS;
 use crate::reports::emergency_list;
-use crate::state::HOTELS;
 
 /// A mail that has waited so long is dropped, because the next one is due. Effects that were held for a week send one list.
 const WAIT_SECS_MAX: i64 = 24 * 3600;
@@ -26,7 +26,7 @@ impl Mails {
                 return None;
             }
             let list = emergency_list::read(view, &hotel, guest_texts::hotel_locale(&hotel));
-            Some((hotel, list, crate::clock::now_in(view, id)))
+            Some((hotel, list, crate::frame::clock::now_in(view, id)))
         });
         let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
         let Some((hotel, list, now)) = found else { return Ok(()) };

@@ -7,7 +7,7 @@ use mail::Message;
 use protocol::Timestamp;
 
 use super::{MailError, Mails, hotel_address};
-use crate::state::HOTELS;
+use crate::records::HOTELS;
 
 impl Mails {
     pub(crate) async fn send_enquiries(

@@ -10,10 +10,11 @@ use mail::{Address, Attachment, Message};
 use serde_json::json;
 
 use super::{MailError, Mails, TIMEOUT, hotel_address, hotel_texts};
+use crate::guests::trees::GUESTS;
 use crate::invoices::addressee::email_of;
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
 use crate::invoices::queries;
-use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
+use crate::records::{COMPANIES, HOTELS, INVOICES, RESERVATIONS};
 
 /// A document with its addressee.
 pub(crate) struct InvoiceMail {

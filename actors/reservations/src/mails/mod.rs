@@ -6,6 +6,7 @@ mod enquiries;
 mod hotel_texts;
 mod invoice;
 mod occasions;
+pub(crate) mod send_message;
 mod staff_message;
 mod surge;
 mod templates;
@@ -24,7 +25,7 @@ pub(crate) use self::invoice::InvoiceMail;
 use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
-use crate::state::{HOTELS, RESERVATIONS};
+use crate::records::{HOTELS, RESERVATIONS};
 use crate::{Occasion, Recipient, documents};
 
 /// The deadline for rendering the confirmation.

@@ -8,12 +8,12 @@ use domain::{Date, StayDates};
 use group::View;
 use protocol::Principal;
 
-use crate::booking::lists::stay_index::{ANY_DATE, with_status};
+use crate::chart::segments;
 use crate::events::doors::LocalTime;
+use crate::frame::{access, clock, zone};
 use crate::hotel::queries::hotel;
-use crate::rooms::segments;
-use crate::state::{RESERVATIONS, ROOMS};
-use crate::{access, clock, zone};
+use crate::records::{RESERVATIONS, ROOMS};
+use crate::rooms::stay_index::{ANY_DATE, with_status};
 
 #[group::handler]
 fn list(view: &View<'_>, caller: &Principal, request: &ListDoorAccess) -> Result<Vec<StayProgress>, Refusal> {

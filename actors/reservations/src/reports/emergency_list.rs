@@ -11,10 +11,10 @@ use guest_texts::{Locale, text};
 use serde_json::{Value, json};
 
 use crate::booking::lists::day_list::Reader;
+use crate::frame::{clock, zone};
+use crate::guests::trees::GUESTS;
 use crate::hotel::queries::{business_date, hotel};
 use crate::rooms::queries::statuses;
-use crate::state::GUESTS;
-use crate::{clock, zone};
 
 /// The days after today whose arrivals are listed: enough for a weekend without the server.
 const DAYS_AHEAD: i32 = 3;

@@ -2,8 +2,10 @@
 
 pub(crate) mod door_access;
 pub(crate) mod emergency_list;
+pub(crate) mod head_counts;
 pub(crate) mod night_audit;
 mod sums;
+pub(crate) mod trees;
 
 use contracts::reservations::{Comparison, GetReport, Nights, Refusal};
 use domain::Date;

@@ -9,17 +9,17 @@ use contracts::reservations::{
 use domain::{Date, Hotel, ReservationId};
 use group::View;
 
+use crate::booking::indexes::PAYMENT_REQUESTED;
 use crate::booking::is_cancelled_at_portal;
-use crate::booking::lists::day_list::{self, Reader};
-use crate::booking::lists::stay_index::{ANY_DATE, with_status};
-use crate::booking::lists::{deadlines, missing_invoices};
+use crate::booking::lists::day_list::Reader;
+use crate::booking::lists::{day_list, deadlines, missing_invoices};
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::{
-    DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, PORTAL_QUESTIONS, UNEXPLAINED_REFUNDS,
-    VIRTUAL_CARDS,
-};
 use crate::inventory::calendar::Calendar;
-use crate::room_state::numbered_types;
+use crate::reports::trees::{
+    DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PORTAL_QUESTIONS, UNEXPLAINED_REFUNDS, VIRTUAL_CARDS,
+};
+use crate::rooms::stay_index::{ANY_DATE, with_status};
+use crate::rooms::trees::numbered_types;
 
 #[group::handler]
 fn get_night_audit(view: &View<'_>, request: &GetNightAudit) -> Result<NightAudit, Refusal> {
@@ -84,7 +84,7 @@ fn tasks_of_stays(
     }
     let prefix = (hotel.id,);
     // The list of overdue arrivals leaves out old stays, but these have no invoice until staff decides.
-    let in_doubt = view.scan(&crate::indexes::STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
+    let in_doubt = view.scan(&crate::invoices::trees::STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
     tasks.extend(in_doubt.map(|((.., id, stay), ())| (AuditTask::OverdueArrival, id, Some(stay))));
     let soon = today..=today.plus_days(1);
     let numbered = numbered_types(view, hotel.id);
@@ -121,14 +121,14 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
     tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id, None)));
-    let outdated = view.scan(&crate::indexes::OUTDATED_INVOICES, &prefix);
+    let outdated = view.scan(&crate::invoices::trees::OUTDATED_INVOICES, &prefix);
     tasks.extend(outdated.map(|((_, id), ())| (AuditTask::OutdatedInvoice, id, None)));
     tasks.extend(view.scan(&DISPUTED, &prefix).map(|((_, id), ())| (AuditTask::Dispute, id, None)));
-    let unsent = view.scan(&crate::indexes::UNSENT_MAILS, &prefix);
+    let unsent = view.scan(&crate::reports::trees::UNSENT_MAILS, &prefix);
     tasks.extend(unsent.map(|((_, id), ())| (AuditTask::UnsentMail, id, None)));
-    let keys_changed_at = view.get(&crate::state::HOTELS, &hotel.id).map(|row| row.keys_changed_at);
+    let keys_changed_at = view.get(&crate::records::HOTELS, &hotel.id).map(|row| row.keys_changed_at);
     let exposed = view
-        .scan_back(&crate::indexes::EXPOSED_KEYS, &prefix)
+        .scan_back(&crate::reports::trees::EXPOSED_KEYS, &prefix)
         .take_while(|((_, until, _), _)| *until >= today);
     let exposed = exposed.filter(|(_, sent_at)| Some(*sent_at) >= keys_changed_at);
     tasks.extend(exposed.map(|((.., id), _)| (AuditTask::KeysExposed, id, None)));
@@ -140,7 +140,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     tasks.extend(unpaid.into_iter().map(|id| (AuditTask::OverdueDeposit, id, None)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
     let mut overbookings = Vec::new();
-    let closed = std::cell::LazyCell::new(|| crate::room_state::closed_from_in_view(view, hotel.id, today));
+    let closed = std::cell::LazyCell::new(|| crate::records::closed_from_in_view(view, hotel.id, today));
     let fed = crate::feeds::rooms_with_feeds(view, hotel.id);
     for room_type in &hotel.room_types {
         let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
@@ -167,17 +167,17 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     overbookings.sort_by_key(|overbooking| overbooking.night);
     let feed_tasks = crate::feeds::tasks::of_hotel(view, hotel, &fed, today);
     let enquiries = crate::booking::sale::enquiries::waiting(view, hotel.id).len() as u32;
-    let waiting_messages = view.scan(&crate::state::WAITING_MESSAGES, &prefix).count() as u32;
-    let loss = crate::lost_period::of_hotel(view, hotel.id);
+    let waiting_messages = view.scan(&crate::booking::trees::WAITING_MESSAGES, &prefix).count() as u32;
+    let loss = crate::lifecycle::lost_period::of_hotel(view, hotel.id);
     let lacks_doors = |room_type: &domain::RoomType| {
-        let doors = view.get(&crate::room_state::ROOM_COUNTS, &(hotel.id, room_type.id))? as u32;
+        let doors = view.get(&crate::rooms::trees::ROOM_COUNTS, &(hotel.id, room_type.id))? as u32;
         (1..room_type.rooms).contains(&doors).then_some((room_type.id, doors))
     };
     let surge = crate::booking::sale::surge::of_hotel(view, hotel.id, today);
     NightAudit {
         today,
         enquiries,
-        faults: view.scan(&crate::room_state::FAULTY_ROOMS, &prefix).map(|(_, faults)| faults).sum(),
+        faults: view.scan(&crate::rooms::trees::FAULTY_ROOMS, &prefix).map(|(_, faults)| faults).sum(),
         surge,
         waiting_messages,
         tasks: tasks.into_iter().collect(),

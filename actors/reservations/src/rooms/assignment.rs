@@ -8,12 +8,15 @@
 use contracts::reservations::{Night, Refusal, Reservation, Room, Stay, StayState};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
 
-use super::segments::{self, Row};
 use super::{closures, layout, mark_dirty, vacancies};
+use crate::Turn;
+use crate::chart::segments::Row;
+use crate::chart::trees::Segment;
+use crate::chart::{chart_changes, segments};
 use crate::events::versions;
-use crate::room_state::{self, NO_ROOM, ROOM_COUNTS};
-use crate::state::{RESERVATIONS, ROOMS, Segment};
-use crate::{Turn, chart_changes, clock};
+use crate::frame::clock;
+use crate::records::{NO_ROOM, RESERVATIONS, ROOMS};
+use crate::rooms::trees::ROOM_COUNTS;
 
 /// How many days before and after the changed nights other stays may be moved or assigned.
 pub(super) const MARGIN_DAYS: i32 = 14;
@@ -326,7 +329,7 @@ fn fill_closed(
     let Some(((room_type, ..), first)) = waiting.iter().min_by_key(|(_, segment)| segment.from) else {
         return false;
     };
-    let mut rooms = room_state::closed_from(turn, hotel, first.from);
+    let mut rooms = crate::records::closed_from(turn, hotel, first.from);
     rooms.retain(|room| room.room_type == *room_type);
     rooms.sort_by_cached_key(Room::sort_key);
     let mut has_placed = false;

@@ -3,20 +3,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    Bar, CHART_NIGHTS_MAX, GetChartRows, GetTapeChart, InvalidField, Nights, Refusal, RoomStatus, TapeChart,
+    Bar, CHART_NIGHTS_MAX, Deadline, GetChartRows, GetTapeChart, InvalidField, Nights, Refusal, Reservation,
+    RoomStatus, TapeChart,
 };
 use contracts::scope;
 use domain::{HotelId, RoomId};
 use group::View;
 use protocol::Principal;
 
-use super::segments::{self, Row};
 use super::{closures, queries};
-use crate::booking::lists::deadlines;
+use crate::chart::segments::Row;
+use crate::chart::{chart_changes, segments};
+use crate::frame::access;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::check_bounds;
-use crate::state::{HotelRow, RESERVATIONS, ROOMS};
-use crate::{access, chart_changes};
+use crate::records::indexes::DEADLINES;
+use crate::records::{HotelRow, RESERVATIONS, ROOMS};
+
+/// The maximum number of open options that the tape chart and the search read, earliest deadline first.
+const OPTIONS_MAX: usize = 500;
 
 /// The hotel, if the caller may read its chart for these nights.
 pub(crate) fn open(
@@ -75,7 +80,7 @@ fn get_rows(view: &View<'_>, caller: &Principal, request: &GetChartRows) -> Resu
 /// The rows of the open options that have one of these nights.
 fn options(view: &View<'_>, hotel: HotelId, nights: Nights) -> Vec<Row> {
     let is_shown = |((_, until, ..), segment): &Row| *until > nights.from && segment.from <= nights.to;
-    deadlines::open_options(view, hotel).iter().flat_map(chart_changes::bars).filter(is_shown).collect()
+    open_options(view, hotel).iter().flat_map(chart_changes::bars).filter(is_shown).collect()
 }
 
 fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights) -> TapeChart {
@@ -105,4 +110,11 @@ fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights
     bars.sort_by_key(|bar| bar.nights.from);
     let closures = rooms.iter().flat_map(|status| closures::on_chart(view, &status.room, nights)).collect();
     TapeChart { rooms, bars, closures }
+}
+
+/// A hotel's open options. They are in neither the stay index nor the guest index.
+pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
+    let prefix = (hotel, Deadline::OfOption as u8);
+    let rows = view.scan(&DEADLINES, &prefix).take(OPTIONS_MAX);
+    rows.filter_map(|((.., id), ())| view.get(&RESERVATIONS, &id)).collect()
 }

@@ -1,4 +1,4 @@
-//! Tells an open chart which of its rows and counts have [changed](crate::chart_changes) since its revision.
+//! Tells an open chart which of its rows and counts have [changed](crate::chart::chart_changes) since its revision.
 //!
 //! Each hold changes the counts of free rooms, and recording that would slow down holds. So a revision has a hash of each room
 //! type's counts instead. In `41.9f3c.07aa.c1d2`, `41` is the last change, and `07aa` and `c1d2` are the counts of two room
@@ -13,10 +13,11 @@ use group::View;
 use protocol::Principal;
 
 use super::chart;
-use crate::chart_changes::{CHANGES_KEPT, PARTS_MAX, key_of};
+use crate::chart::chart_changes::{CHANGES_KEPT, PARTS_MAX, key_of};
+use crate::chart::trees::{CHART_CHANGES, CHART_REVISIONS, ChartPart};
 use crate::hotel::queries::business_date;
 use crate::inventory::calendar::Calendar;
-use crate::state::{CHART_CHANGES, CHART_REVISIONS, ChartPart, ROOMS, short_hash};
+use crate::records::{ROOMS, short_hash};
 
 #[group::handler]
 fn get(view: &View<'_>, caller: &Principal, request: &GetChartChanges) -> Result<ChartChanges, Refusal> {

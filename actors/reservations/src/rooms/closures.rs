@@ -8,12 +8,14 @@ use contracts::reservations::{Closure, NightSet, Nights, Room, RoomNights, Sourc
 use domain::{Date, HotelId, RoomId};
 use group::View;
 
-use super::segments::{self, Row};
-use crate::feed_state::FeedState;
+use crate::Turn;
+use crate::chart::segments::Row;
+use crate::chart::{chart_changes, segments};
+use crate::frame::clock;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::state::{FEEDS, RESERVATIONS, ROOMS};
-use crate::{Turn, chart_changes, clock};
+use crate::records::feed::FeedState;
+use crate::records::{FEEDS, RESERVATIONS, ROOMS};
 
 pub(crate) fn feeds_in_turn(turn: &Turn<'_>, room: &Room) -> Vec<FeedState> {
     room.feeds.iter().filter_map(|feed| turn.get(&FEEDS, &(room.hotel, *feed))).collect()

@@ -12,13 +12,13 @@ use domain::text::{is_blank, lower_case};
 use domain::{Date, HotelId, RoomId, RoomTypeId};
 
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
-use super::segments::Row;
 use super::{closures, delete, find, outages, save, save_all, signature, vacancies};
 use crate::Turn;
-use crate::access::require_version;
+use crate::chart::segments::Row;
+use crate::frame::access::require_version;
 use crate::frame::admit;
-use crate::room_state::{ROOM_COUNTS, ROOM_NUMBERS};
-use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
+use crate::records::{FEEDS, ROOM_TYPES, ROOMS};
+use crate::rooms::trees::{ROOM_COUNTS, ROOM_NUMBERS};
 
 #[group::handler]
 fn add(turn: &mut Turn<'_>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
@@ -112,7 +112,7 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
 /// booked, which drops the turn's writes.
 fn limit_to_doors(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId) -> Result<(), Refusal> {
     let doors = turn.get(&ROOM_COUNTS, &(hotel, room_type)).unwrap_or(0) as u32;
-    let mut hotel = turn.get(&crate::state::HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let mut hotel = turn.get(&crate::records::HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let Some(own) = hotel.room_types.iter_mut().find(|own| own.id == room_type && own.rooms == doors + 1)
     else {
         return Ok(());

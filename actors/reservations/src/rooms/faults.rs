@@ -5,7 +5,9 @@ use contracts::scope;
 
 use super::outages::check_reason;
 use super::{find, signature};
-use crate::{Turn, access, chart_changes};
+use crate::Turn;
+use crate::chart::chart_changes;
+use crate::frame::access;
 
 #[group::handler]
 fn report(turn: &mut Turn<'_>, request: ReportFault) -> Result<(), Refusal> {

@@ -7,9 +7,11 @@ use domain::{Date, HotelId, RoomTypeId};
 
 use super::assignment::MARGIN_DAYS;
 use super::board::{Block, Board, Lane};
-use super::segments::{self, Row};
 use crate::Turn;
-use crate::state::{ROOMS, Segment};
+use crate::chart::segments;
+use crate::chart::segments::Row;
+use crate::chart::trees::Segment;
+use crate::records::ROOMS;
 
 /// The board with the `rows` that have a room, and the room of each lane.
 pub(super) fn board(

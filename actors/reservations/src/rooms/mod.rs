@@ -11,20 +11,22 @@ pub(crate) mod chart_updates;
 pub(crate) mod closures;
 pub(crate) mod edit;
 pub(crate) mod faults;
-pub(crate) mod head_counts;
 pub(crate) mod layout;
 pub(crate) mod outages;
 pub(crate) mod queries;
-pub(crate) mod segments;
+pub(crate) mod stay_index;
+pub(crate) mod trees;
 pub(crate) mod vacancies;
 
 use contracts::events::EventType;
 use contracts::reservations::{Condition, Refusal, Room, Signature};
 use domain::{HotelId, RoomId};
 
-use crate::room_state::TAKEN_NIGHTS;
-use crate::state::{HOTELS, ROOMS};
-use crate::{Turn, access, chart_changes, clock, events, zone};
+use crate::chart::chart_changes;
+use crate::frame::{access, clock, zone};
+use crate::records::{HOTELS, ROOMS};
+use crate::rooms::trees::TAKEN_NIGHTS;
+use crate::{Turn, events};
 
 /// The room, if the caller has the scope at its hotel.
 pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {

@@ -10,13 +10,15 @@ use domain::text::is_blank;
 use domain::{Date, Inventory};
 
 use super::assignment::{announce_move, fill_all, fill_around, move_to, require_movable, stays_in};
-use super::segments::{self, Row};
 use super::{closures, find, mark_dirty, save, signature};
-use crate::access::require_version;
+use crate::Turn;
+use crate::chart::segments;
+use crate::chart::segments::Row;
+use crate::frame::access::require_version;
+use crate::frame::clock;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
-use crate::state::ROOMS;
-use crate::{Turn, clock};
+use crate::records::ROOMS;
 
 /// The maximum number of outages stored per room. A new one replaces the oldest, whose nights then count as
 /// available in reports again.

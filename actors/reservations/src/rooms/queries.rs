@@ -9,12 +9,13 @@ use domain::{Date, Hotel};
 use group::View;
 use protocol::Principal;
 
-use super::segments::{self, Row};
-use crate::booking::lists::stay_index;
+use crate::chart::segments;
+use crate::chart::segments::Row;
 use crate::events::doors::LocalTime;
+use crate::frame::{access, clock, zone};
 use crate::hotel::queries::{business_date, hotel};
-use crate::state::{FEEDS, RESERVATIONS, ROOM_TYPES, ROOMS};
-use crate::{access, clock, room_state, zone};
+use crate::records::{FEEDS, RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::rooms::stay_index;
 
 /// How many past days are searched for occupied nights that make a room dirty. A check-out stores the dirty
 /// condition, so it needs no search.
@@ -36,7 +37,7 @@ fn get_rooms(view: &View<'_>, caller: &Principal, request: &GetRooms) -> Result<
     let rooms = ids.filter_map(|room| view.get(&ROOMS, &(hotel.id, room)));
     Ok(RoomSelection {
         rooms: rooms.map(|room| status(view, room, today)).collect(),
-        numbered_types: room_state::numbered_types(view, hotel.id),
+        numbered_types: crate::rooms::trees::numbered_types(view, hotel.id),
     })
 }
 

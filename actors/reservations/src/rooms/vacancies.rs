@@ -14,10 +14,11 @@ use domain::{Date, HotelId, RoomId};
 use group::View;
 
 use super::closures;
-use super::segments::{self, Row};
 use crate::Turn;
-use crate::room_state::{TAKEN_NIGHTS, TakenNights, VACANCIES, VacancyKey};
-use crate::state::ROOMS;
+use crate::chart::segments;
+use crate::chart::segments::Row;
+use crate::records::ROOMS;
+use crate::rooms::trees::{TAKEN_NIGHTS, TakenNights, VACANCIES, VacancyKey};
 
 /// How long a night that is over still counts for the gap before a stay.
 const KEPT_DAYS: i32 = 14;

@@ -5,14 +5,17 @@ use contracts::reservations::{Deadline, Status};
 use domain::{Date, HotelId, ReservationId};
 
 use crate::booking::dues::collect;
+use crate::booking::indexes::BOOKING_LIST;
 use crate::booking::lists::booking_index::BY_CHECK_IN;
 use crate::booking::sale::hold_limits::hold_secs_max;
 use crate::booking::stay::invite_to_review;
 use crate::booking::{find, register};
-use crate::clock::HotelClock;
-use crate::indexes::{BOOKING_LIST, DEADLINES};
-use crate::state::{Adoption, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, Timer};
-use crate::{Turn, books, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
+use crate::records::indexes::DEADLINES;
+use crate::records::timer::Timer;
+use crate::records::{Adoption, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS};
+use crate::{Turn, books};
 
 /// The most rows that one turn reads from each list.
 const ROWS_MAX: usize = 500;

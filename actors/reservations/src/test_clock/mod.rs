@@ -15,10 +15,12 @@ use crate::booking::expire::expire;
 use crate::booking::register;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
-use crate::clock::plus_millis;
+use crate::frame::clock::plus_millis;
+use crate::frame::{access, clock};
 use crate::inventory::ari_watch;
-use crate::state::{HOTEL_TIMERS, HOTELS, TEST_CLOCKS, TestClockRow, Timer};
-use crate::{Turn, access, books, clock};
+use crate::records::timer::Timer;
+use crate::records::{HOTEL_TIMERS, HOTELS, TEST_CLOCKS, TestClockRow};
+use crate::{Turn, books};
 
 /// The most timers that one turn fires.
 const FIRED_MAX: usize = 256;

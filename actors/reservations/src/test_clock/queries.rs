@@ -6,8 +6,8 @@ use domain::HotelId;
 use group::View;
 use protocol::Principal;
 
-use crate::clock;
-use crate::state::{TEST_CLOCKS, TestClockRow};
+use crate::frame::clock;
+use crate::records::{TEST_CLOCKS, TestClockRow};
 
 #[group::handler]
 fn get_test_clock(view: &View<'_>, request: &GetTestClock) -> Result<TestClock, Refusal> {

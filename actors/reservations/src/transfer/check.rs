@@ -15,7 +15,7 @@ use protocol::{Personal, Timestamp};
 use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
-use crate::staff_messages;
+use crate::mails::send_message;
 
 /// The maximum number of a reservation's stays, including cancelled ones, and of its extras.
 const STAYS_MAX: usize = 500;
@@ -255,7 +255,7 @@ fn has_texts(found: &Reservation) -> bool {
         && found.correspondence.keys_sent_at.is_none_or(is_time)
         && found.correspondence.messages.len() <= MESSAGES_MAX
         && found.correspondence.messages.iter().all(|one| {
-            staff_messages::fits(one)
+            send_message::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })

@@ -13,14 +13,18 @@ use group::View;
 
 use super::journal;
 use super::names::Names;
+use crate::booking::indexes::BOOKING_LIST;
 use crate::booking::lists::booking_index::BY_CHECK_IN;
+use crate::booking::trees::REGISTER;
 use crate::books::{cash_book, sales};
 use crate::companies;
-use crate::indexes::{BOOKING_LIST, DEADLINES, PAID_TOO_LATE};
-use crate::state::{
-    ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, COMPANIES, COMPANY_PAYMENTS, GUESTS, HOTELS, INVOICES,
-    REGISTER, RESERVATIONS, ROOMS,
+use crate::guests::trees::GUESTS;
+use crate::records::indexes::DEADLINES;
+use crate::records::{
+    ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, COMPANIES, COMPANY_PAYMENTS, HOTELS, INVOICES,
+    RESERVATIONS, ROOMS,
 };
+use crate::transfer::trees::PAID_TOO_LATE;
 
 /// The lists that follow the books, in the order of an export.
 const OF_COMPANIES: u8 = 0;

@@ -13,10 +13,12 @@ use protocol::Slot;
 use super::names::Names;
 use super::{check, journal};
 use crate::booking::external;
-use crate::indexes::BY_EXTERNAL_ID;
+use crate::booking::indexes::BY_EXTERNAL_ID;
+use crate::frame::zone;
+use crate::guests::trees::GUESTS;
 use crate::invoices::import_entry;
-use crate::state::{ACCOUNT_ENTRIES, BLOCKS, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
-use crate::{Turn, blocks, companies, guests, zone};
+use crate::records::{ACCOUNT_ENTRIES, BLOCKS, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
+use crate::{Turn, blocks, companies, guests};
 
 /// A record can refer to an earlier one in the same request, so each is written before the next is checked. A
 /// refusal discards all writes.

@@ -9,6 +9,7 @@ pub(crate) mod import;
 mod journal;
 mod names;
 mod payments;
+pub(crate) mod trees;
 
 use contracts::reservations::{
     Changes, Collection, EmailCheck, InvoicedBy, KeepReply, LostChange, Owner, Reservation, State,

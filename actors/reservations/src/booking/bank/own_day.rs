@@ -4,9 +4,10 @@ use contracts::payments::CapturedPayment;
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use protocol::Timestamp;
 
+use crate::Turn;
 use crate::books::Books;
 use crate::folio::Posting;
-use crate::{Turn, clock};
+use crate::frame::clock;
 
 /// Dates the lines of `payment` that were just posted, which follow the first `known`.
 ///

@@ -16,8 +16,10 @@ use crate::booking::sale::unpaid;
 use crate::booking::{confirm, extend_hold, find, lost_booking, record, save};
 use crate::books::Books;
 use crate::folio::{Posting, refund};
-use crate::inventory::room_nights::{self, Rooms};
-use crate::{Effect, Occasion, Recipient, Turn, clock};
+use crate::frame::clock;
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::{Effect, Occasion, Recipient, Turn};
 
 /// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
 /// at most once.

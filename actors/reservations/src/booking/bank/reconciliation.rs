@@ -17,13 +17,16 @@ use group::View;
 use protocol::Timestamp;
 
 use super::payment::{keep_details, receive};
+use crate::Turn;
 use crate::booking::dues::collect;
+use crate::booking::indexes::PAID;
+use crate::booking::trees::{CARD_GENERATIONS, RECONCILED};
 use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
-use crate::indexes::PAID;
-use crate::state::{CARD_GENERATIONS, RECONCILED, RESERVATIONS, Timer};
-use crate::{Turn, clock};
+use crate::frame::clock;
+use crate::records::RESERVATIONS;
+use crate::records::timer::Timer;
 
 #[group::handler]
 fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {

@@ -12,9 +12,10 @@ use domain::{Date, Money};
 use crate::booking::dues::{collect, mandate, open};
 use crate::booking::sale::{hold_limits, unpaid};
 use crate::booking::{find, save};
+use crate::frame::{access, clock, zone};
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
-use crate::state::HOTELS;
-use crate::{Turn, access, clock, frame, zone};
+use crate::records::HOTELS;
+use crate::{Turn, frame};
 
 #[group::handler]
 fn by_card(turn: &mut Turn<'_>, request: StartPayment) -> Result<PaymentOpening, Refusal> {

@@ -3,11 +3,12 @@
 use contracts::payments::Tender;
 use contracts::reservations::{PaymentVoided, ReplacingPayment};
 
+use crate::Turn;
 use crate::booking::dues::open;
 use crate::booking::{find, save};
 use crate::folio::{Posting, receipt};
-use crate::state::HOTELS;
-use crate::{Turn, clock};
+use crate::frame::clock;
+use crate::records::HOTELS;
 
 /// Reverses the payment's lines, and opens any replacement in the same turn, so that no crash can lose the money.
 #[group::handler]

@@ -4,15 +4,14 @@
 use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
 
 use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
-use crate::access::require_version;
 use crate::blocks::pick_up;
-use crate::booking::check_guest_name;
 use crate::booking::sale::hold::check_quote;
 use crate::booking::sale::promotions;
-use crate::booking::{require_guest, save};
-use crate::folio::{self, Posting};
+use crate::booking::{check_guest_name, require_guest, save};
+use crate::folio::Posting;
+use crate::frame::access::require_version;
 use crate::inventory::room_nights;
-use crate::{Turn, frame};
+use crate::{Turn, folio, frame};
 
 #[group::handler]
 fn add_stays(turn: &mut Turn<'_>, request: AddStays) -> Result<Reservation, Refusal> {

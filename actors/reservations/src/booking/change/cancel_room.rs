@@ -12,9 +12,10 @@ use crate::booking::dues::credit::within_rights;
 use crate::booking::sale::unpaid;
 use crate::booking::save;
 use crate::folio::{Posting, split};
+use crate::frame::access;
 use crate::inventory::room_nights;
-use crate::state::HOTELS;
-use crate::{Turn, access, frame};
+use crate::records::HOTELS;
+use crate::{Turn, frame};
 
 pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<ChangedReservation, Refusal> {
     let (found, now) = frame::open_any_version(turn, request)?;

@@ -19,19 +19,20 @@ use protocol::Timestamp;
 
 use super::cancel::Caller;
 use super::dues::collect;
-use super::sale::hold_limits::{self, End};
-use super::sale::unpaid;
+use super::sale::hold_limits::End;
+use super::sale::{hold_limits, unpaid};
 use super::stay::invite_to_review;
 use super::{cancel_open_payment, mail, record, save};
 use crate::blocks::pick_up;
 use crate::booking::dues::credit::within_rights;
 use crate::booking::{lost_booking, portal_pause};
-use crate::folio::{self, Posting, split};
+use crate::folio::{Posting, split};
+use crate::frame::{access, zone};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::state::{HOTELS, ROOM_TYPES, SETTINGS};
-use crate::{Occasion, Turn, access, frame, zone};
+use crate::records::{HOTELS, ROOM_TYPES, SETTINGS};
+use crate::{Occasion, Turn, folio, frame};
 
 /// The maximum number of changes to a confirmed reservation.
 const CHANGES_MAX: u8 = 63;

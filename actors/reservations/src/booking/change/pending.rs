@@ -9,10 +9,12 @@ use protocol::Timestamp;
 use super::take_effect;
 use crate::Turn;
 use crate::booking::record;
-use crate::booking::sale::hold_limits::{self, End};
-use crate::clock::HotelClock;
+use crate::booking::sale::hold_limits;
+use crate::booking::sale::hold_limits::End;
+use crate::frame::clock::HotelClock;
 use crate::inventory::room_nights;
-use crate::state::{SETTINGS, Timer};
+use crate::records::SETTINGS;
+use crate::records::timer::Timer;
 
 /// Holds a change until it is paid. The caller has taken the rooms.
 pub(super) fn begin(turn: &mut Turn<'_>, reservation: &mut Reservation, change: StayChange) {

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 
 use crate::Turn;
 use crate::folio::Posting;
-use crate::state::HOTELS;
+use crate::records::HOTELS;
 
 /// The hotel, if it rounds the amounts of this method.
 pub(super) fn rounding_hotel(

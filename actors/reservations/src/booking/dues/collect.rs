@@ -13,13 +13,16 @@ use domain::{Money, PaymentId, ReservationId};
 use protocol::Timestamp;
 
 use super::{mandate, open};
+use crate::booking::trees::{POSTPONED, RECONCILED};
 use crate::booking::{cancel_open_payment, find, mail, mail_guest, record, save};
 use crate::books::losses;
 use crate::books::state::HELD_CHARGES;
-use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
-use crate::state::{HOTELS, POSTPONED, RECONCILED, Timer};
-use crate::{Occasion, Turn, frame, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::{clock, zone};
+use crate::records::HOTELS;
+use crate::records::timer::Timer;
+use crate::{Occasion, Turn, frame};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
 const WAIT_SECS: i64 = 15 * 60;

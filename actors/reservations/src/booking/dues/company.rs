@@ -10,8 +10,9 @@ use super::postings::open;
 use crate::blocks::pick_up;
 use crate::booking::{author, save};
 use crate::folio::Posting;
-use crate::state::{BLOCKS, COMPANIES};
-use crate::{Turn, access, companies, frame};
+use crate::frame::access;
+use crate::records::{BLOCKS, COMPANIES};
+use crate::{Turn, companies, frame};
 
 #[group::handler]
 fn set_company(turn: &mut Turn<'_>, request: &SetCompany) -> Result<Reservation, Refusal> {

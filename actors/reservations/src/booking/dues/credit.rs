@@ -5,8 +5,9 @@ use contracts::reservations::{FolioItem, Refusal, Reservation};
 use contracts::{role_at, scope};
 use domain::{Money, ReservationId};
 
+use crate::Turn;
 use crate::booking::{author, find};
-use crate::{Turn, access, money_log};
+use crate::frame::{access, money_log};
 
 /// Logs it if staff has raised the amount that the guest gets back, or has written one off. That also needs a recent sign-in.
 pub(in crate::booking) fn audit(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {

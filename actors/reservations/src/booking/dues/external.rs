@@ -9,8 +9,8 @@ use domain::{Hotel, Money};
 
 use crate::booking::{author, record, save};
 use crate::folio::{Posting, portal};
+use crate::frame::money_log::{audit, portal_amounts};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::money_log::{audit, portal_amounts};
 use crate::{Turn, companies};
 
 /// Sets an amount. Nothing is refunded or collected automatically because of it.

@@ -18,8 +18,9 @@ use crate::books::cash_book::by_hand;
 use crate::folio::Posting;
 use crate::folio::discounts::{left, rank};
 use crate::folio::remainders::NAMED;
-use crate::state::RESERVATIONS;
-use crate::{Turn, access, frame};
+use crate::frame::access;
+use crate::records::RESERVATIONS;
+use crate::{Turn, frame};
 
 #[group::handler]
 fn prepare_refund(turn: &mut Turn<'_>, request: &PrepareRefund) -> Result<PreparedRefund, Refusal> {
@@ -72,7 +73,7 @@ fn prepare_refund(turn: &mut Turn<'_>, request: &PrepareRefund) -> Result<Prepar
         }
         Some(BeyondCredit::Discount) => {
             let posting =
-                open_for_corrections(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
+                open_for_corrections(turn, &reservation, crate::frame::clock::now(turn, reservation.hotel))?;
             let reason = checked_reason(request.reason.as_deref())?;
             let since = reservation.folio.lines.len();
             lower(posting, &mut reservation, payment.payer, beyond, &named)

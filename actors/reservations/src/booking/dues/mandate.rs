@@ -7,7 +7,7 @@ use domain::{Money, PaymentId};
 use protocol::Principal;
 
 use crate::Turn;
-use crate::state::HOTELS;
+use crate::records::HOTELS;
 
 /// The guest agrees to the reservation as it is now.
 pub(in crate::booking) fn agree(reservation: &mut Reservation) {
@@ -71,7 +71,7 @@ pub(in crate::booking) fn ordered(
 pub(in crate::booking) fn card_for_change(turn: &Turn<'_>, reservation: &Reservation) -> Option<PaymentId> {
     let card = reservation.card_for_change(is_by_owner(turn, reservation))?;
     let is_guest =
-        crate::access::has_guest_rights(turn.caller(), reservation) && !is_by_staff(turn, reservation);
+        crate::frame::access::has_guest_rights(turn.caller(), reservation) && !is_by_staff(turn, reservation);
     is_guest.then_some(card.payment)
 }
 

@@ -11,11 +11,12 @@ use protocol::Principal;
 
 use super::collect::require_idle;
 use super::postings::{once, open, sign};
+use crate::chart::segments;
+use crate::chart::segments::Row;
 use crate::hotel::queries::{business_date, hotel};
+use crate::records::{HOTELS, RESERVATIONS, ROOMS};
 use crate::rooms::assignment::stays_in;
 use crate::rooms::queries::PAST_DAYS;
-use crate::rooms::segments::{self, Row};
-use crate::state::{HOTELS, RESERVATIONS, ROOMS};
 use crate::{Turn, folio, rooms};
 
 #[group::handler]
@@ -35,7 +36,7 @@ fn get(view: &View<'_>, caller: &Principal, request: &GetMinibar) -> Result<Vec<
 #[group::handler]
 fn post(turn: &mut Turn<'_>, request: &PostMinibar) -> Result<(), Refusal> {
     let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
+    let posting = open(turn, &reservation, crate::frame::clock::now(turn, reservation.hotel))?;
     let since = reservation.folio.lines.len();
     for &(id, quantity) in &request.articles {
         let listed =
@@ -59,7 +60,7 @@ fn post(turn: &mut Turn<'_>, request: &PostMinibar) -> Result<(), Refusal> {
 #[group::handler]
 fn undo(turn: &mut Turn<'_>, request: &UndoMinibar) -> Result<(), Refusal> {
     let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation, crate::clock::now(turn, reservation.hotel))?;
+    let posting = open(turn, &reservation, crate::frame::clock::now(turn, reservation.hotel))?;
     let lines = lines_on(posting.today, &hotel, &reservation, stay, turn.caller());
     if !lines.iter().any(|line| line.number == request.line && line.can_undo) {
         return Err(Refusal::NotReversible);

@@ -7,8 +7,9 @@ use protocol::Timestamp;
 
 use crate::Turn;
 use crate::booking::record;
+use crate::booking::trees::CARD_GENERATIONS;
 use crate::folio::receipt;
-use crate::state::{CARD_GENERATIONS, HOTELS};
+use crate::records::HOTELS;
 
 /// The subject of a new payment, if `amount` is due.
 pub(in crate::booking) fn payable(

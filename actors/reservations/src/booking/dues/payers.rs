@@ -11,7 +11,7 @@ use super::collect::require_idle;
 use super::postings::open;
 use crate::booking::{author, save};
 use crate::folio::Posting;
-use crate::state::COMPANIES;
+use crate::records::COMPANIES;
 use crate::{Turn, frame};
 
 #[group::handler]

@@ -17,11 +17,12 @@ use super::discounts;
 use super::payers::require_known;
 use crate::booking::agreed_price::is_given_away;
 use crate::booking::{author, require_guest, save};
+use crate::folio::Posting;
 use crate::folio::payment::leave_to_staff;
-use crate::folio::{self, Posting};
+use crate::frame::{access, money_log};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
-use crate::state::{HOTELS, RESERVATIONS};
-use crate::{Turn, access, frame, money_log};
+use crate::records::{HOTELS, RESERVATIONS};
+use crate::{Turn, folio, frame};
 
 const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 });
 

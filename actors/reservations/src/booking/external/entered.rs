@@ -12,12 +12,13 @@ use domain::{Hotel, Money};
 
 use super::Recorder;
 use super::channel::base;
+use crate::booking::indexes::BY_EXTERNAL_ID;
 use crate::booking::{find, record, require_guest, save};
 use crate::folio::Posting;
+use crate::frame::{access, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::indexes::BY_EXTERNAL_ID;
-use crate::state::HOTELS;
-use crate::{Turn, access, companies, frame, money_log};
+use crate::records::HOTELS;
+use crate::{Turn, companies, frame};
 
 #[group::handler]
 fn set_portal(turn: &mut Turn<'_>, request: &SetPortal) -> Result<Reservation, Refusal> {

@@ -19,8 +19,8 @@ use group::View;
 use protocol::codec;
 
 use crate::Turn;
-use crate::indexes::BY_LIKENESS;
-use crate::state::RESERVATIONS;
+use crate::booking::indexes::BY_LIKENESS;
+use crate::records::RESERVATIONS;
 
 /// The most reservations that are compared for one number or one day of arrival. A pair that is missed would be booked twice, so it is
 /// far above the arrivals of any day.

@@ -27,13 +27,15 @@ use self::matching::{Likeness, Profile};
 use self::provisional::Arrived;
 use self::quote::Priced;
 use super::{author, find, record, save};
+use crate::booking::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
-use crate::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
-use crate::inventory::room_nights::{self, Rooms};
-use crate::room_state::ROOM_NUMBERS;
-use crate::state::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
-use crate::{Effect, Occasion, Recipient, Turn, access, clock, companies, hotel, zone};
+use crate::frame::{access, clock, zone};
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
+use crate::rooms::trees::ROOM_NUMBERS;
+use crate::{Effect, Occasion, Recipient, Turn, companies, hotel};
 
 #[group::handler]
 fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {

@@ -7,7 +7,7 @@ use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, RoomTypeId, StayDates};
 
 use crate::Turn;
-use crate::indexes::BY_EXTERNAL_ID;
+use crate::booking::indexes::BY_EXTERNAL_ID;
 
 /// A portal's single-room booking whose number is not stored yet.
 pub(super) struct Arrived<'a> {

@@ -13,9 +13,9 @@ use protocol::Timestamp;
 use super::details;
 use crate::booking::agreed_price::{of_day_use, set_total};
 use crate::booking::check_guest_name;
+use crate::frame::zone;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::check_bounds;
-use crate::zone;
 
 /// The nights of a reservation, and its other charges.
 pub(super) struct Priced {

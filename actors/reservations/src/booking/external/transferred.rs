@@ -4,15 +4,16 @@ use contracts::reservations::{InvalidField, TransferredReservation};
 use domain::Date;
 
 use crate::booking::dues::collect;
-use crate::booking::register;
 use crate::booking::stay::{accept_review, invite_to_review};
-use crate::booking::{tax_change, write_linked};
-use crate::clock::HotelClock;
+use crate::booking::{register, tax_change, write_linked};
 use crate::events::versions;
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
 use crate::hotel::limits::QUANTITY_MAX;
-use crate::inventory::room_nights::{self, Rooms};
-use crate::state::Timer;
-use crate::{Turn, guests, zone};
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::timer::Timer;
+use crate::{Turn, guests};
 
 /// `server_date` is the business date by the server's clock. A refusal discards the turn's writes.
 pub(crate) fn insert(

@@ -1,4 +1,4 @@
-//! The lists in [`BOOKING_LIST`](crate::indexes::BOOKING_LIST). Every confirmed reservation is in [`BY_CHECK_IN`], and
+//! The lists in [`BOOKING_LIST`](crate::booking::indexes::BOOKING_LIST). Every confirmed reservation is in [`BY_CHECK_IN`], and
 //! in the [`Sublist`] of each filter that it matches. These lists have twins [`by_creation`]. A hold is in none.
 
 use contracts::reservations::{Reservation, Source, Status};
@@ -6,7 +6,7 @@ use domain::text::lower_case;
 use domain::{BlockId, CompanyId, Date, HotelId, ReservationId};
 use serde::{Deserialize, Serialize};
 
-use crate::state::short_hash;
+use crate::records::short_hash;
 
 /// The hotel, the list, the rank in that list, and the reservation.
 pub(crate) type Key = (HotelId, u64, i64, ReservationId);

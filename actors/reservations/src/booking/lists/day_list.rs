@@ -13,12 +13,12 @@ use group::View;
 use protocol::Principal;
 
 use super::pages::position_by_check_in;
-use super::stay_index::{ANY_DATE, Row, with_status};
+use crate::booking::indexes::{NO_SHOWS, PAYMENT_REQUESTED};
+use crate::frame::{access, clock, zone};
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::{NO_SHOWS, OCCUPIED_ROOMS, PAYMENT_REQUESTED, StayRow};
-use crate::room_state::ROOM_NUMBERS;
-use crate::state::{RESERVATIONS, ROOMS};
-use crate::{access, clock, zone};
+use crate::records::{RESERVATIONS, ROOMS};
+use crate::rooms::stay_index::{ANY_DATE, Row, with_status};
+use crate::rooms::trees::{OCCUPIED_ROOMS, ROOM_NUMBERS, StayRow};
 
 /// A reservation, and the number of one of its stays.
 pub(crate) type StayId = (ReservationId, u16);

@@ -1,16 +1,13 @@
 //! Open options and unpaid deposits by their deadlines: [`DEADLINES`].
 
-use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, Reservation, ReservationPage};
+use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, ReservationPage};
 use domain::{Date, HotelId, ReservationId};
 use group::View;
 
 use super::pages::{check_in_of, position_by_check_in};
 use crate::booking::queries::reservation;
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::DEADLINES;
-
-/// The maximum number of open options that the tape chart and the search read, earliest deadline first.
-const OPTIONS_MAX: usize = 500;
+use crate::records::indexes::DEADLINES;
 
 #[group::handler]
 fn list(view: &View<'_>, request: &ListDeadlines) -> Result<ReservationPage, Refusal> {
@@ -28,13 +25,6 @@ fn list(view: &View<'_>, request: &ListDeadlines) -> Result<ReservationPage, Ref
     positions.truncate(limit);
     let items = positions.into_iter().filter_map(|at| Some((at, reservation(view, at.reservation)?)));
     Ok(ReservationPage { items: items.collect(), scanned_to })
-}
-
-/// A hotel's open options. They are in neither the stay index nor the guest index.
-pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
-    let prefix = (hotel, Deadline::OfOption as u8);
-    let rows = view.scan(&DEADLINES, &prefix).take(OPTIONS_MAX);
-    rows.filter_map(|((.., id), ())| reservation(view, id)).collect()
 }
 
 /// The reservations whose deposit was due before the business date `today`.

@@ -9,12 +9,13 @@ use domain::{Date, ReservationId, StayDates, TimeOfDay};
 use group::{View, merged};
 use protocol::Principal;
 
-use super::booking_index::{self, BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
+use super::booking_index;
+use super::booking_index::{BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
 use super::pages::changed_after;
+use crate::booking::indexes::BOOKING_LIST;
 use crate::booking::queries::reservation;
+use crate::frame::{access, zone};
 use crate::hotel::queries::hotel;
-use crate::indexes::BOOKING_LIST;
-use crate::{access, zone};
 
 #[group::handler]
 fn list(

@@ -8,8 +8,8 @@ use group::View;
 use protocol::Timestamp;
 
 use super::pages::changed_after;
-use crate::indexes::FOLIO_DATES;
-use crate::state::RESERVATIONS;
+use crate::booking::indexes::FOLIO_DATES;
+use crate::records::RESERVATIONS;
 
 #[group::handler]
 fn list(view: &View<'_>, request: &ListFolioLines) -> Result<FolioLinePage, Refusal> {

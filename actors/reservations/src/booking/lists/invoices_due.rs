@@ -4,7 +4,8 @@ use contracts::reservations::Reservation;
 
 use crate::Turn;
 use crate::books::Books;
-use crate::state::{INVOICES_DUE, Timer};
+use crate::records::INVOICES_DUE;
+use crate::records::timer::Timer;
 
 /// Queues a reservation that is written, if its next document has changed.
 pub(in crate::booking) fn update(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {

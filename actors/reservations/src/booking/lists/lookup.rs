@@ -14,14 +14,16 @@ use domain::{Date, GuestId, HotelId, ReservationId, phone, search_words};
 use group::View;
 use protocol::Principal;
 
-use super::{deadlines, of_guest};
-use crate::access;
+use super::of_guest;
+use crate::booking::indexes::{BY_NUMBER, BY_REFERENCE};
 use crate::booking::queries::reservation;
-use crate::guests::search_terms::{self, DETAIL, NAME, SORTED, Term};
+use crate::frame::access;
+use crate::guests::search_terms;
+use crate::guests::search_terms::{DETAIL, NAME, SORTED, Term};
+use crate::guests::trees::{GUEST_TERMS, GUESTS};
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::{BY_NUMBER, BY_REFERENCE, OCCUPIED_ROOMS};
-use crate::room_state::ROOM_NUMBERS;
-use crate::state::{GUEST_TERMS, GUESTS, short_hash};
+use crate::records::short_hash;
+use crate::rooms::trees::{OCCUPIED_ROOMS, ROOM_NUMBERS};
 
 /// The maximum number of index rows read per word.
 const ROWS_MAX: usize = 2_000;
@@ -74,7 +76,8 @@ fn list_guests(view: &View<'_>, caller: &Principal, request: &ListGuests) -> Res
 
 /// The open options whose guests match all words.
 fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservation> {
-    let mut options = if words.is_empty() { Vec::new() } else { deadlines::open_options(view, hotel) };
+    let mut options =
+        if words.is_empty() { Vec::new() } else { crate::rooms::chart::open_options(view, hotel) };
     options.retain(|option| {
         let all = search_terms::of_hold(option);
         words.iter().all(|word| all.iter().any(|term| word.matches(term)))

@@ -7,7 +7,7 @@ use group::View;
 use super::pages::{check_in_of, position_by_check_in};
 use crate::booking::queries::reservation;
 use crate::hotel::queries::{business_date, hotel};
-use crate::indexes::MISSING_INVOICES;
+use crate::records::indexes::MISSING_INVOICES;
 
 #[group::handler]
 fn list(view: &View<'_>, request: &ListMissingInvoices) -> Result<ReservationPage, Refusal> {

@@ -10,4 +10,3 @@ pub(crate) mod lookup;
 pub(crate) mod missing_invoices;
 pub(crate) mod of_guest;
 pub(crate) mod pages;
-pub(crate) mod stay_index;

@@ -9,10 +9,9 @@ use group::View;
 use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::access;
 use crate::booking::queries::reservation;
-use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::{GUESTS, MERGED_GUESTS};
+use crate::frame::access;
+use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
 
 /// How many of a guest's upcoming reservations a search shows.
 const COMING_MAX: usize = 3;

@@ -9,10 +9,11 @@ use group::{View, merged};
 use protocol::{Principal, Timestamp};
 
 use super::booking_index::{BY_CHECK_IN, Sublist};
-use crate::access;
+use crate::booking::indexes::{BOOKING_LIST, BY_OWNER, BY_REFERENCE, CHANGED};
 use crate::booking::queries::reservation;
-use crate::indexes::{BOOKING_LIST, BY_CHANGE, BY_OWNER, BY_REFERENCE, CHANGED};
-use crate::state::{self, short_hash};
+use crate::frame::access;
+use crate::records::indexes::BY_CHANGE;
+use crate::records::short_hash;
 
 #[group::handler]
 fn list_reservations(
@@ -57,7 +58,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
     let since = request.updated_since;
     let statuses = Status::ALL.into_iter().filter(|status| request.status.is_none_or(|one| one == *status));
     let ranges = statuses.map(|status| status as u8).chain(since.map(|_| CHANGED));
-    let last = since.map_or(u64::MAX, |since| state::rank(since.max(Timestamp(0))));
+    let last = since.map_or(u64::MAX, |since| crate::records::rank(since.max(Timestamp(0))));
     let positions = merged(ranges.map(|range| {
         let after = (owner_hash, range, after.rank, after.reservation);
         view.scan_after(&BY_OWNER, &(owner_hash, range), &after, false)
@@ -66,7 +67,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
             .map(|((_, _, rank, reservation), _)| Position { rank, reservation })
     }));
     page(view, positions, request, |at, found| {
-        is_owned(found) && (since.is_none() || at.rank == state::rank(found.updated_at))
+        is_owned(found) && (since.is_none() || at.rank == crate::records::rank(found.updated_at))
     })
 }
 

@@ -9,10 +9,10 @@ use group::View;
 use protocol::Principal;
 
 use crate::booking::portal_pause;
+use crate::frame::{access, clock, zone};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::{Calendar, check_bounds};
-use crate::state::SETTINGS;
-use crate::{access, clock, zone};
+use crate::records::SETTINGS;
 
 #[group::handler]
 fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari, Refusal> {

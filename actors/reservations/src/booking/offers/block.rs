@@ -9,8 +9,8 @@ use domain::{Date, Hotel, Inventory, RatePlanId, RoomTypeId, StayDates};
 use group::View;
 use protocol::Principal;
 
-use crate::access;
 use crate::blocks::{pick_up, queries};
+use crate::frame::access;
 use crate::inventory::calendar::Calendar;
 
 /// The block from which rooms are offered.

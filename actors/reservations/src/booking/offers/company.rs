@@ -7,8 +7,9 @@ use group::View;
 use protocol::Principal;
 
 use crate::blocks::pick_up;
-use crate::state::{BLOCKS, COMPANIES, COMPANY_CODES};
-use crate::{access, companies};
+use crate::companies;
+use crate::frame::access;
+use crate::records::{BLOCKS, COMPANIES, COMPANY_CODES};
 
 /// The terms that a company adds to offers. By default there are none.
 #[derive(Default)]

@@ -17,9 +17,9 @@ use protocol::Principal;
 
 use self::sale::{Own, Sale, Shop};
 use crate::folio::split;
+use crate::frame::{access, clock, zone};
 use crate::inventory::booking_window::BookingWindow;
-use crate::state::{BANK, SETTINGS};
-use crate::{access, clock, zone};
+use crate::records::{BANK, SETTINGS};
 
 #[group::handler]
 pub(crate) fn get_offers(

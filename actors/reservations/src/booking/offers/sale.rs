@@ -13,15 +13,16 @@ use group::View;
 use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
 
-use super::discounts::{self, Discounts};
+use super::discounts;
+use super::discounts::Discounts;
 use super::nightly::StayToPrice;
 use crate::booking::cancel::{Caller, cancelled_by};
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::sale::deposit;
+use crate::frame::zone;
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::zone;
 
 /// The context shared by all offers of a request.
 pub(super) struct Shop<'a> {

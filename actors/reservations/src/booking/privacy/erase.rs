@@ -14,8 +14,10 @@ use protocol::{Personal, Timestamp, Urgency};
 use super::holds;
 use crate::booking::links::replace_link;
 use crate::booking::{find, register, save};
-use crate::state::{BLOCKS, COMPANIES, GUESTS, INVOICES, period};
-use crate::{Turn, clock, guests};
+use crate::frame::clock;
+use crate::guests::trees::GUESTS;
+use crate::records::{BLOCKS, COMPANIES, INVOICES, period};
+use crate::{Turn, guests};
 
 /// How much of a reservation is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -293,7 +295,7 @@ fn anonymise_simplified(
 fn anonymise_documents(turn: &mut Turn<'_>, invoiced: &mut Invoiced) {
     invoiced.is_anonymised = true;
     for document in invoiced.documents() {
-        crate::invoice_erasure::anonymise(turn, document.id);
+        crate::guests::invoice_erasure::anonymise(turn, document.id);
     }
 }
 

@@ -10,7 +10,8 @@ use contracts::reservations::{Reservation, Status, TimelineEvent};
 use protocol::Urgency;
 
 use crate::Turn;
-use crate::state::{CARD_GENERATIONS, LOST_BOOKINGS, RESERVATIONS};
+use crate::booking::trees::{CARD_GENERATIONS, LOST_BOOKINGS};
+use crate::records::RESERVATIONS;
 
 /// Whether it has ended unconfirmed, and neither the books, the bank nor another system refer to it.
 pub(crate) fn is_abandoned(found: &Reservation) -> bool {

@@ -11,13 +11,12 @@ use domain::{Date, GuestId, HotelId, ReservationId};
 use group::View;
 
 use super::erase::{Extent, obstacle, obstacle_of_rooms, open_stay, past_retention, requested, rooms_of};
+use crate::booking::indexes::{BY_OWNER, BY_PERSON, RETENTION};
 use crate::booking::register;
-use crate::indexes::{BY_OWNER, BY_PERSON, GUEST_RESERVATIONS, RETENTION};
-use crate::state::{
-    GUEST_RETENTION, GUESTS, GUESTS_BY_PERSON, HOTELS, INVOICES, REGISTERED_STAYS, RESERVATIONS, TEST_CLOCKS,
-    guest_key, period, short_hash,
-};
-use crate::{clock, zone};
+use crate::booking::trees::REGISTERED_STAYS;
+use crate::frame::{clock, zone};
+use crate::guests::trees::{GUEST_RESERVATIONS, GUEST_RETENTION, GUESTS, GUESTS_BY_PERSON};
+use crate::records::{HOTELS, INVOICES, RESERVATIONS, TEST_CLOCKS, guest_key, period, short_hash};
 
 /// The number of rows of [`RETENTION`] and [`GUEST_RETENTION`] read per page.
 const PAGE: usize = 200;

@@ -7,7 +7,9 @@ use domain::{Date, GuestId, HotelId, ReservationId};
 use protocol::Urgency;
 
 use crate::Turn;
-use crate::state::{HOTELS, REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow, Timer};
+use crate::booking::trees::{REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow};
+use crate::records::HOTELS;
+use crate::records::timer::Timer;
 
 /// The number of entries that the daily pass reads per turn.
 const BATCH: usize = 200;

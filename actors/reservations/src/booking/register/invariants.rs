@@ -3,7 +3,8 @@
 use group::View;
 
 use super::entries::{key, takes_place};
-use crate::state::{REGISTER, REGISTER_PASSES, RESERVATIONS, RegisterKey, RegisterRow};
+use crate::booking::trees::{REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow};
+use crate::records::RESERVATIONS;
 
 /// Each entry matches the dates and head count of a stay that takes place, and its hotel has an expiry timer.
 pub(crate) fn entries_follow_their_stays(view: &View<'_>) -> Vec<String> {

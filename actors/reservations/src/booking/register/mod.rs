@@ -14,11 +14,13 @@ use domain::{Date, ReservationId, StayMail, TimeOfDay};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
+use crate::booking::trees::REGISTER;
 use crate::booking::{find, has_mail_text, keys, mail_guest, record_for, require_guest, save};
-use crate::clock::HotelClock;
-use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
-use crate::{Occasion, Turn, clock, zone};
-use crate::{access, frame};
+use crate::frame::clock::HotelClock;
+use crate::frame::{access, clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{HOTELS, RESERVATIONS};
+use crate::{Occasion, Turn, frame};
 
 /// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
 const INVITATION_DAYS: i32 = 2;

@@ -10,10 +10,11 @@ use group::View;
 use protocol::Principal;
 
 use super::entries::key;
-use crate::access;
 use crate::booking::partner;
+use crate::booking::trees::{REGISTER, RegisterKey, RegisterRow};
+use crate::frame::access;
 use crate::inventory::calendar::check_bounds;
-use crate::state::{REGISTER, RESERVATIONS, ROOMS, RegisterKey, RegisterRow};
+use crate::records::{RESERVATIONS, ROOMS};
 
 #[group::handler]
 fn get_registrations(

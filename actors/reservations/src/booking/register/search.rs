@@ -6,7 +6,7 @@ use contracts::reservations::{FindRegistered, FoundPerson, Refusal, RegisteredPa
 use domain::{GuestId, HotelId, ReservationId, search_words};
 use group::View;
 
-use crate::state::{REGISTER, REGISTERED_NAMES, REGISTERED_STAYS};
+use crate::booking::trees::{REGISTER, REGISTERED_NAMES, REGISTERED_STAYS};
 
 /// The maximum number of index rows read per word.
 const ROWS_MAX: usize = 2_000;

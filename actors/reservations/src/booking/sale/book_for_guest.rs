@@ -14,14 +14,15 @@ use super::hold::Restrictions;
 use super::{desk_terms, hold};
 use crate::booking::dues::{collect, open};
 use crate::booking::external::entered;
-use crate::booking::lost_booking;
 use crate::booking::stay::assign_room;
-use crate::booking::{agreed_price, author, record, save};
+use crate::booking::{agreed_price, author, lost_booking, record, save};
 use crate::folio::Posting;
-use crate::inventory::room_nights::{self, Rooms};
+use crate::frame::{access, clock, zone};
+use crate::inventory::room_nights;
+use crate::inventory::room_nights::Rooms;
+use crate::records::{HOTELS, RESERVATIONS, ROOM_TYPES, ROOMS};
 use crate::rooms::outages::check_reason;
-use crate::state::{HOTELS, RESERVATIONS, ROOM_TYPES, ROOMS};
-use crate::{Turn, access, clock, guests, zone};
+use crate::{Turn, guests};
 
 #[group::handler]
 pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Result<Reservation, Refusal> {

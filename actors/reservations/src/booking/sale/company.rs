@@ -6,8 +6,9 @@ use contracts::reservations::{
 };
 use domain::{CompanyId, Percent};
 
-use crate::state::COMPANIES;
-use crate::{Turn, access, companies};
+use crate::frame::access;
+use crate::records::COMPANIES;
+use crate::{Turn, companies};
 
 /// The company terms stored on a new reservation.
 #[derive(Debug, Clone, Copy)]

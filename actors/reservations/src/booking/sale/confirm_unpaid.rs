@@ -9,7 +9,8 @@ use protocol::Timestamp;
 
 use super::{deposit, unpaid};
 use crate::booking::{cancel_open_payment, confirm, extend_hold, find, mail_guest, record, save};
-use crate::{Occasion, Turn, access, clock, frame};
+use crate::frame::{access, clock};
+use crate::{Occasion, Turn, frame};
 
 /// The minimum time between two mails with the same code, in seconds.
 const MAIL_INTERVAL_SECS: i64 = 60;

@@ -4,8 +4,9 @@ use contracts::reservations::{BankAccount, Deposit, PaymentSchedule, Reservation
 use domain::{Date, Hotel, PaymentDue, PaymentTerms, WayToPay};
 use protocol::Timestamp;
 
-use crate::state::HOTELS;
-use crate::{Turn, zone};
+use crate::Turn;
+use crate::frame::zone;
+use crate::records::HOTELS;
 
 /// The details of a stay that are needed to turn payment terms into a schedule.
 #[derive(Clone, Copy)]

@@ -8,9 +8,10 @@ use domain::Date;
 use protocol::Timestamp;
 
 use super::{deposit, hold, option, unpaid};
+use crate::Turn;
 use crate::booking::{confirm, confirm_without_mail, lost_booking, record};
-use crate::state::{BANK, HOTELS};
-use crate::{Turn, clock, zone};
+use crate::frame::{clock, zone};
+use crate::records::{BANK, HOTELS};
 
 /// The quote with the terms that staff have chosen.
 pub(super) fn choose(

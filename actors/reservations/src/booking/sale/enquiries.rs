@@ -18,12 +18,13 @@ use domain::{EnquiryId, HotelId, StayDates, TimeOfDay};
 use group::View;
 use protocol::{Principal, Timestamp, Urgency, codec};
 
+use crate::booking::trees::{ENQUIRIES_BY_PERSON, ENQUIRY_WATCHES, EnquiryWatch};
 use crate::companies::counts;
+use crate::frame::{clock, zone};
 use crate::inventory::booking_window::BookingWindow;
-use crate::state::{
-    BANK, ENQUIRIES, ENQUIRIES_BY_PERSON, ENQUIRY_WATCHES, EnquiryRow, EnquiryWatch, HOTELS, SETTINGS, Timer,
-};
-use crate::{Effect, Turn, clock, zone};
+use crate::records::timer::Timer;
+use crate::records::{BANK, ENQUIRIES, EnquiryRow, HOTELS, SETTINGS};
+use crate::{Effect, Turn};
 
 /// How long an enquiry waits for staff, unless its day of arrival ends earlier.
 const KEPT_SECS: i64 = 14 * 86_400;

@@ -8,16 +8,18 @@ use contracts::reservations::{
 use domain::{BookedExtra, Date, RoomTypeId};
 
 use super::confirm_unpaid::confirm_if_free;
-use super::hold_limits::{self, End};
-use super::unpaid;
+use super::hold_limits::End;
+use super::{hold_limits, unpaid};
+use crate::Turn;
 use crate::blocks::pick_up;
 use crate::booking::{author, check_guest_name, lost_booking, portal_pause, write};
-use crate::clock::HotelClock;
+use crate::frame::clock::HotelClock;
+use crate::frame::{access, zone};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
-use crate::{Turn, access, zone};
+use crate::records::timer::Timer;
+use crate::records::{BANK, ROOM_TYPES, SETTINGS};
 
 #[group::handler]
 fn hold(turn: &mut Turn<'_>, request: Hold) -> Result<Reservation, Refusal> {

@@ -22,8 +22,11 @@ use contracts::reservations::{Quote, Refusal, Reservation, Settings, VisitorAddr
 use domain::{HotelId, ReservationId};
 use protocol::{Principal, Timestamp, codec};
 
-use crate::state::{COUNTED_HOLDS, Counted, HOLD_COUNTERS, HoldCount, HoldCounter, SETTINGS, Timer};
-use crate::{Turn, access};
+use crate::Turn;
+use crate::booking::trees::{COUNTED_HOLDS, Counted, HOLD_COUNTERS, HoldCount, HoldCounter};
+use crate::frame::access;
+use crate::records::SETTINGS;
+use crate::records::timer::Timer;
 
 /// The minimum retry delay for an address, in seconds. A hold can outlast its usual lifetime, for example
 /// under a test clock.

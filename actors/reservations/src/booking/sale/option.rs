@@ -9,9 +9,11 @@ use protocol::Timestamp;
 
 use super::deposit;
 use crate::booking::{mail_guest, record, save};
-use crate::clock::HotelClock;
-use crate::state::{HOTELS, Timer};
-use crate::{Occasion, Turn, frame, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
+use crate::records::HOTELS;
+use crate::records::timer::Timer;
+use crate::{Occasion, Turn, frame};
 
 #[group::handler]
 fn extend(turn: &mut Turn<'_>, request: &ExtendDeadline) -> Result<Reservation, Refusal> {

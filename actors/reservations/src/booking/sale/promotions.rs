@@ -7,8 +7,8 @@ use domain::{Date, Hotel, Promotion};
 use group::View;
 
 use crate::Turn;
-use crate::indexes::PROMOTION_USES;
-use crate::state::HOTELS;
+use crate::booking::indexes::PROMOTION_USES;
+use crate::records::HOTELS;
 
 /// The codes that a reservation uses, including those of a pending change.
 pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {

@@ -9,12 +9,15 @@ use domain::{Date, HotelId, ReservationId};
 use group::View;
 use protocol::Timestamp;
 
-use super::unpaid::{self, HOTEL_NIGHTS_MAX};
+use super::unpaid;
+use super::unpaid::HOTEL_NIGHTS_MAX;
+use crate::booking::indexes::UNPAID;
+use crate::booking::trees::{SURGES, UnpaidRow};
 use crate::booking::{cancel, find, save};
 use crate::folio::Posting;
-use crate::indexes::UNPAID;
-use crate::state::{HOTELS, SURGES, UnpaidRow};
-use crate::{Effect, Turn, clock, zone};
+use crate::frame::{clock, zone};
+use crate::records::HOTELS;
+use crate::{Effect, Turn};
 
 const WINDOW_SECS: i64 = 24 * 3600;
 

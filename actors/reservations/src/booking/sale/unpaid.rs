@@ -14,10 +14,12 @@ use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
 use protocol::Timestamp;
 
 use super::hold_limits::NETWORK_NIGHTS_FACTOR;
+use crate::Turn;
+use crate::booking::indexes::UNPAID;
+use crate::booking::trees::UnpaidRow;
 use crate::folio::Posting;
-use crate::indexes::UNPAID;
-use crate::state::{BANK, HOTELS, SETTINGS, UnpaidRow, short_hash};
-use crate::{Turn, access};
+use crate::frame::access;
+use crate::records::{BANK, HOTELS, SETTINGS, short_hash};
 
 /// At a large hotel, one network may book as many room nights without a card as the whole hotel has in so many nights.
 pub(super) const HOTEL_NIGHTS_MAX: u64 = 4;

@@ -4,10 +4,11 @@ use contracts::reservations::{Refusal, Reservation, ReviewStay};
 use contracts::search::{AddReview, ReviewText};
 use protocol::{Timestamp, codec};
 
-use crate::access::require_version;
 use crate::booking::require_guest;
-use crate::state::{RESERVATIONS, ROOM_TYPES};
-use crate::{Turn, access, frame, zone};
+use crate::frame::access::require_version;
+use crate::frame::{access, zone};
+use crate::records::{RESERVATIONS, ROOM_TYPES};
+use crate::{Turn, frame};
 
 #[group::handler]
 fn review_stay(turn: &mut Turn<'_>, request: ReviewStay) -> Result<(), Refusal> {

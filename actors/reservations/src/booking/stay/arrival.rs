@@ -10,18 +10,19 @@ use protocol::Timestamp;
 
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use super::invite_to_review;
+use crate::Turn;
 use crate::booking::dues::collect;
 use crate::booking::dues::credit::within_rights;
-use crate::booking::end_pending_change;
-use crate::booking::{find, save};
+use crate::booking::{end_pending_change, find, save};
 use crate::books::losses;
 use crate::books::state::HELD_CHARGES;
-use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{Posting, split};
+use crate::frame::clock;
+use crate::frame::clock::HotelClock;
 use crate::inventory::room_nights;
-use crate::state::{ROOM_TYPES, Timer};
-use crate::{Turn, clock};
+use crate::records::ROOM_TYPES;
+use crate::records::timer::Timer;
 
 /// Checks guests in, from the start of the check-in date until check-out time on the check-out date. This
 /// lets a one-night guest check in after midnight.

@@ -8,12 +8,14 @@ use contracts::reservations::{
 use domain::{Date, ReservationId, RoomId};
 
 use crate::booking::{find, save};
+use crate::chart::segments;
+use crate::chart::segments::Row;
 use crate::folio::Posting;
+use crate::frame::clock;
 use crate::inventory::room_nights;
+use crate::records::ROOMS;
 use crate::rooms::assignment::{fill_around, move_to, stays_in, store_stay};
-use crate::rooms::segments::{self, Row};
-use crate::state::ROOMS;
-use crate::{Turn, clock, frame, rooms};
+use crate::{Turn, frame, rooms};
 
 /// A stay before and after a move.
 struct Move {
@@ -111,7 +113,7 @@ fn plan(
     request: &AssignRoom,
     partner: Option<(ReservationId, u16)>,
 ) -> Result<Move, Refusal> {
-    let (before, _) = frame::open(turn, request)?;
+    let (before, now) = frame::open(turn, request)?;
     let id = before.id;
     let hotel = before.hotel;
     let status = before.status();
@@ -123,7 +125,6 @@ fn plan(
     if state.has_ended() || (state == StayState::InHouse && request.room.is_none()) {
         return Err(Refusal::WrongStayStatus { status: state.status() });
     }
-    let now = clock::now(turn, hotel);
     let today = Posting::at(turn, &before, now).today;
     let room =
         request.room.map(|room| turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)).transpose()?;

@@ -6,8 +6,9 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use crate::booking::{record, record_for};
-use crate::state::ROOM_TYPES;
-use crate::{Turn, frame, zone};
+use crate::frame::zone;
+use crate::records::ROOM_TYPES;
+use crate::{Turn, frame};
 
 /// The current time at a hotel, with its check-in, check-out and end-of-day times.
 pub(crate) struct Hours {

@@ -11,12 +11,13 @@ use protocol::Timestamp;
 
 use super::arrival::{follow_settlement, settle};
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
+use crate::Turn;
 use crate::booking::cancel::checked_fee;
 use crate::booking::dues::credit::within_rights;
 use crate::booking::save;
 use crate::folio::{Posting, split};
+use crate::frame::zone;
 use crate::inventory::room_nights;
-use crate::{Turn, zone};
 
 pub(crate) fn check_out(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reservation, Refusal> {
     let (found, hours) = open_with_hours(turn, request)?;

@@ -7,10 +7,12 @@ use protocol::Timestamp;
 
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
-use crate::clock::HotelClock;
-use crate::indexes::STAYS;
-use crate::state::{RESERVATIONS, Timer};
-use crate::{Occasion, Turn, zone};
+use crate::frame::clock::HotelClock;
+use crate::frame::zone;
+use crate::records::RESERVATIONS;
+use crate::records::timer::Timer;
+use crate::rooms::trees::STAYS;
+use crate::{Occasion, Turn};
 
 pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation) {
     let due_at = due_at(turn, reservation);

@@ -65,7 +65,7 @@ fn undo(turn: &mut Turn<'_>, request: &Undo) -> Result<Reservation, Refusal> {
     let server_date = times.business_date(&zone, turn.now());
     // A night that a closure has taken in the meantime counts as available to this stay.
     let is_closed = |night: &&contracts::reservations::Night| {
-        let room = night.room.and_then(|room| turn.get(&crate::state::ROOMS, &(reservation.hotel, room)));
+        let room = night.room.and_then(|room| turn.get(&crate::records::ROOMS, &(reservation.hotel, room)));
         room.is_some_and(|room| room.room_type == night.occupied_type() && room.closed.contains(night.date))
     };
     let closed =

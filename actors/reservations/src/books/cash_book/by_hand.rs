@@ -9,9 +9,10 @@ use domain::text::is_line;
 use domain::{Hotel, HotelId, Liability, Money};
 
 use super::{CASH_ENTRIES, Drawer, post, transferred};
+use crate::Turn;
 use crate::books::{Books, Entering};
-use crate::state::HOTELS;
-use crate::{Turn, access};
+use crate::frame::access;
+use crate::records::HOTELS;
 
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal> {

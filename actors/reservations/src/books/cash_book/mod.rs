@@ -20,7 +20,8 @@ use serde::{Deserialize, Serialize};
 
 use super::state::{CASH_ENTRIES, DRAWERS};
 use super::{Books, Dated, Entering, hotel_of, losses};
-use crate::{Turn, clock, zone};
+use crate::Turn;
+use crate::frame::{clock, zone};
 
 /// The balance of the journal's cash account, in balances and in the figures of a day.
 const CASH: Measure = Measure::Account { account: LedgerAccount::Cash, rate: None };

@@ -13,9 +13,9 @@ use protocol::Principal;
 use super::{CASH_ENTRIES, DRAWERS};
 use crate::books::state::CASH_DAYS;
 use crate::books::{Books, days};
+use crate::frame::{access, clock, zone};
 use crate::inventory::calendar::check_bounds;
-use crate::state::HOTELS;
-use crate::{access, clock, zone};
+use crate::records::HOTELS;
 
 #[group::handler]
 fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay) -> Result<CashDay, Refusal> {

@@ -14,8 +14,9 @@ use protocol::Timestamp;
 use super::figures;
 use crate::books::state::SALES;
 use crate::books::{Books, Dated, Entering};
-use crate::state::HOTELS;
-use crate::{Turn, access, clock, events, money_log, zone};
+use crate::frame::{access, clock, money_log, zone};
+use crate::records::HOTELS;
+use crate::{Turn, events};
 
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordSale) -> Result<Sale, Refusal> {

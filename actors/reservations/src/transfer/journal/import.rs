@@ -13,13 +13,14 @@ use contracts::reservations::{
 use domain::{Date, Hotel, HotelId};
 
 use super::{ROWS_MAX, check};
+use crate::Turn;
 use crate::books::posted::PostedFigures;
 use crate::books::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, JournalKey, OPEN_DAYS, PAST_DAYS, POSTED};
 use crate::books::{AT_ONCE, Books, corrections};
-use crate::state::RESERVATIONS;
+use crate::frame::{clock, zone};
+use crate::records::RESERVATIONS;
 use crate::transfer::check::is_date;
 use crate::transfer::import::require;
-use crate::{Turn, clock, zone};
 
 /// The maximum age of an export, in days. The night audit must close each of them.
 const AGE_DAYS_MAX: i32 = 366;

@@ -11,9 +11,10 @@ use contracts::reservations::{
 use domain::{ChannelMessageId, Hotel, Money};
 
 use super::{Revision, base};
+use crate::Turn;
 use crate::booking::external::{Recorder, imported_payment};
 use crate::booking::{find, save};
-use crate::{Turn, zone};
+use crate::frame::zone;
 
 /// The reservation gets no owner, so that any sender may revise it later, as after an import.
 pub(crate) fn complete(

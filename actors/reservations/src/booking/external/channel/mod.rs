@@ -27,11 +27,13 @@ use self::conversion::{Part, RESERVATIONS_MAX};
 use super::Recorder;
 use super::provisional::Arrived;
 use super::quote::Priced;
+use crate::Turn;
 use crate::booking::find;
+use crate::booking::indexes::BY_EXTERNAL_ID;
+use crate::booking::trees::Claim;
 use crate::folio::portal as money;
-use crate::indexes::BY_EXTERNAL_ID;
-use crate::state::{Claim, HOTELS, RESERVATIONS};
-use crate::{Turn, access, zone};
+use crate::frame::{access, zone};
+use crate::records::{HOTELS, RESERVATIONS};
 
 /// Several channel managers can work for one hotel, and each reads only its own bookings.
 #[group::handler]

@@ -11,7 +11,7 @@ use group::View;
 use super::Revision;
 use crate::Turn;
 use crate::booking::external::matching::{Likeness, Profile};
-use crate::indexes::BY_EXTERNAL_ID;
+use crate::booking::indexes::BY_EXTERNAL_ID;
 
 /// The most imports that staff is asked about at once, for one booking.
 const QUESTIONS_MAX: usize = 5;

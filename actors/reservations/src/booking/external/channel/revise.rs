@@ -10,13 +10,13 @@ use domain::BookedExtra;
 use super::conversion::{Part, Price};
 use super::merge::Plan;
 use super::{Revision, base};
-use crate::Turn;
 use crate::booking::change::{kept_nights, pending, terms};
 use crate::booking::dues::collect;
-use crate::booking::{self, external, retax};
-use crate::folio::{self, portal as money, split};
-use crate::indexes::BY_EXTERNAL_ID;
+use crate::booking::indexes::BY_EXTERNAL_ID;
+use crate::booking::{external, retax};
+use crate::folio::{portal as money, split};
 use crate::inventory::room_nights;
+use crate::{Turn, booking, folio};
 
 impl Revision<'_> {
     pub(super) fn revise(

@@ -8,14 +8,15 @@ use domain::{HotelId, Money};
 
 use super::Revision;
 use super::conversion::Part;
+use crate::booking::indexes::BY_EXTERNAL_ID;
 use crate::booking::stay::arrival::mark_no_show;
 use crate::booking::stay::undo::undo_no_show;
+use crate::booking::trees::Claim;
 use crate::booking::{find, save};
-use crate::folio::{self, Posting};
-use crate::indexes::BY_EXTERNAL_ID;
+use crate::folio::Posting;
+use crate::frame::clock;
 use crate::inventory::room_nights;
-use crate::state::Claim;
-use crate::{Turn, clock};
+use crate::{Turn, folio};
 
 /// The message as it is applied. `key` is that of its reservation in [`BY_EXTERNAL_ID`].
 pub(super) fn decided(

@@ -5,10 +5,11 @@ use contracts::channels::booking_key;
 use contracts::reservations::{DismissChannelBooking, RoomNights};
 use domain::HotelId;
 
+use crate::Turn;
 use crate::booking::external::Recorder;
+use crate::booking::trees::{Claim, WAITING_MESSAGES};
+use crate::frame::clock;
 use crate::inventory::room_nights;
-use crate::state::{Claim, WAITING_MESSAGES};
-use crate::{Turn, clock};
 
 /// Takes the claimed rooms, and returns whether that overbooks a night.
 pub(super) fn begin(

@@ -4,7 +4,7 @@ use contracts::events::{RecordSecurityEntry, SecurityKind};
 use domain::{Hotel, HotelId, Promotion, RoomType};
 
 use crate::Turn;
-use crate::money_log::is_given_away;
+use crate::frame::money_log::is_given_away;
 
 pub(crate) fn audit_settings(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
     let (was, is) = (old.guest_register, new.guest_register);

@@ -1,32 +1,35 @@
-//! The rows that find one room, or its stays, without reading the other rooms.
+//! The trees and indexes of `rooms`: key, value and meaning.
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{NUMBERED_ROOMS_MAX, NightSet, Room, StayStatus};
+use contracts::reservations::{NightSet, Reservation, Stay, StayStatus};
 use domain::text::lower_case;
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use group::{Counter, Index, Tree, View};
 use serde::{Deserialize, Serialize};
 
-use crate::Turn;
-use crate::rooms::{segments, vacancies};
-use crate::state::{RESERVATIONS, ROOMS, Segment};
+use crate::chart::segments;
+use crate::records::{RESERVATIONS, ROOMS};
+use crate::rooms::vacancies;
 
 group::trees!(
-    /// The [`SEGMENTS`](crate::indexes::SEGMENTS) by room. Stays that wait for one are under [`NO_ROOM`].
-    pub(crate) const ROOM_SEGMENTS: Index<RoomSegmentKey, Segment> = Index::new(
-        199,
-        "segments of stays by room",
-        &RESERVATIONS.entries(|_, found| {
-            segments::of_reservation(found).into_iter().filter_map(
-                |((room_type, until, id, stay), segment)| {
-                    let room = segment.room.or((segment.status != StayStatus::Departed).then_some(NO_ROOM))?;
-                    Some(((room_type, room, until, id, stay), segment))
-                },
-            )
+    /// A hotel's stays that have been confirmed, by status. In-house and departed stays are then sorted by their last day, and all
+    /// others by check-in date.
+    pub(crate) const STAYS: Index<StayKey, StayRow> =
+        Index::new(110, "stays by status", &RESERVATIONS.entries(|_, found| stays(found)))
+            .finished_if(|row| !matches!(row.status, StayStatus::Expected | StayStatus::InHouse));
+
+    /// The [`SEGMENTS`] of the stays in house: the room, the reservation, the number of the stay, and the day after the last night
+    /// in this room.
+    pub(crate) const OCCUPIED_ROOMS: Index<(RoomId, ReservationId, u16, Date)> = Index::new(
+        111,
+        "stays in house by room",
+        &RESERVATIONS.keys(|_, found| {
+            segments::of_reservation(found).into_iter().filter_map(|((_, until, id, stay), segment)| {
+                Some((segment.room.filter(|_| segment.status == StayStatus::InHouse)?, id, stay, until))
+            })
         }),
-    )
-    .finished_if(|segment| segment.status == StayStatus::Departed);
+    );
 
     /// The rooms by their number in lower case.
     pub(crate) const ROOM_NUMBERS: Index<(HotelId, String), RoomId> = Index::new(
@@ -40,16 +43,6 @@ group::trees!(
         201,
         "counts of rooms",
         &ROOMS.entries(|&(hotel, _), room| [((hotel, room.room_type), 1_u64)]),
-    );
-
-    /// The rooms with an outage or a closure, by the last such night.
-    pub(crate) const CLOSED_ROOMS: Index<(HotelId, Date, RoomId)> = Index::new(
-        202,
-        "closed rooms",
-        &ROOMS.keys(|&(hotel, id), room| {
-            let periods = room.outages.iter().map(|outage| &outage.nights).chain(room.closed.periods());
-            Some((hotel, periods.map(|nights| nights.to).max()?, id))
-        }),
     );
 
     /// The number of open faults of each room that has any.
@@ -72,11 +65,28 @@ group::trees!(
     );
 );
 
-/// No room has this id.
-pub(crate) const NO_ROOM: RoomId = RoomId(0);
+/// The hotel, the status, the date, the reservation, and the number of the stay.
+pub(crate) type StayKey = (HotelId, u8, Date, ReservationId, u16);
 
-/// A [`SegmentKey`](crate::state::SegmentKey) with the room after the room type.
-pub(crate) type RoomSegmentKey = (RoomTypeId, RoomId, Date, ReservationId, u16);
+/// See [`STAYS`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StayRow {
+    pub status: StayStatus,
+    pub check_in: Date,
+    /// For a day use, this is the day of arrival.
+    pub last_day: Date,
+}
+
+fn stays(found: &Reservation) -> Vec<(StayKey, StayRow)> {
+    let entry = |(stay, status): (&Stay, StayStatus)| {
+        let check_in = stay.check_in();
+        let last_day = found.last_day_of(stay);
+        let date =
+            if matches!(status, StayStatus::InHouse | StayStatus::Departed) { last_day } else { check_in };
+        ((found.hotel, status as u8, date, found.id, stay.number), StayRow { status, check_in, last_day })
+    };
+    if found.was_confirmed() { found.all_stays().map(entry).collect() } else { Vec::new() }
+}
 
 /// The room type, the first night's [rank](vacancies::rank), the day after the last night, and [`TakenNights::order`].
 pub(crate) type VacancyKey = (RoomTypeId, i32, Date, String, u64, String);
@@ -90,18 +100,6 @@ pub(crate) struct TakenNights {
     /// Earlier nights are left out.
     pub since: Date,
     pub nights: NightSet,
-}
-
-/// The rooms that have an outage or a closure on this night or a later one.
-pub(crate) fn closed_from(turn: &Turn<'_>, hotel: HotelId, night: Date) -> Vec<Room> {
-    let rows = turn.scan_after(&CLOSED_ROOMS, &(hotel,), &(hotel, night, NO_ROOM), NUMBERED_ROOMS_MAX);
-    rows.into_iter().filter_map(|((.., room), ())| turn.get(&ROOMS, &(hotel, room))).collect()
-}
-
-/// [`closed_from`], in a query.
-pub(crate) fn closed_from_in_view(view: &View<'_>, hotel: HotelId, night: Date) -> Vec<Room> {
-    let rows = view.scan_after(&CLOSED_ROOMS, &(hotel,), &(hotel, night, NO_ROOM), false);
-    rows.filter_map(|((.., room), ())| view.get(&ROOMS, &(hotel, room))).collect()
 }
 
 /// The room types that have numbered rooms.

@@ -4,7 +4,7 @@ use contracts::reservations::Reply;
 use group::Distribution;
 use protocol::Slot;
 
-use crate::state::Timer;
+use crate::records::timer::Timer;
 use crate::{Effect, Reservations};
 
 pub(crate) fn distribution() -> Distribution {

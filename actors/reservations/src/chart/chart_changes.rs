@@ -9,9 +9,11 @@ use contracts::reservations::{Block, Nights, Reservation, Room, StayStatus};
 use domain::{Date, HotelId};
 
 use crate::Turn;
-use crate::feed_state::FeedState;
-use crate::rooms::segments::{self, Row};
-use crate::state::{CHART_CHANGES, CHART_REVISIONS, ChartChange, ChartPart, ChartRevision, FEEDS, ROOMS};
+use crate::chart::segments;
+use crate::chart::segments::Row;
+use crate::chart::trees::{CHART_CHANGES, CHART_REVISIONS, ChartChange, ChartPart, ChartRevision};
+use crate::records::feed::FeedState;
+use crate::records::{FEEDS, ROOMS};
 
 /// The number of rows of [`CHART_CHANGES`] for each hotel.
 pub(crate) const CHANGES_KEPT: u64 = 256;

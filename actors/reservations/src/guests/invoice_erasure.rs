@@ -5,7 +5,7 @@ use domain::InvoiceId;
 use protocol::Personal;
 
 use crate::Turn;
-use crate::state::{INVOICES, ISSUED_INVOICES};
+use crate::records::{INVOICES, ISSUED_INVOICES};
 
 /// Removes the personal data of a document. Its link stays, and so do the files of a simplified invoice without a personal text.
 pub(crate) fn anonymise(turn: &mut Turn<'_>, id: InvoiceId) {

@@ -3,7 +3,8 @@
 
 use crate::Turn;
 use crate::booking::sale::hold_limits::{forget_secs_max, hold_secs_max};
-use crate::state::{SETTINGS, Timer};
+use crate::records::SETTINGS;
+use crate::records::timer::Timer;
 
 /// The longest day, when daylight saving time ends, in seconds.
 const DAY_SECS_MAX: i64 = 25 * 3600;

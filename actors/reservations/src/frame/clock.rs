@@ -8,7 +8,8 @@ use group::View;
 use protocol::Timestamp;
 
 use crate::Turn;
-use crate::state::{HOTEL_TIMERS, TEST_CLOCKS, Timer};
+use crate::records::timer::Timer;
+use crate::records::{HOTEL_TIMERS, TEST_CLOCKS};
 
 /// The time at a hotel in a turn.
 #[derive(Debug, Clone, Copy)]

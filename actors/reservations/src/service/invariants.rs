@@ -7,18 +7,20 @@ use contracts::reservations::{ENQUIRIES_MAX, Payer, Reservation, Status};
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 
+use crate::booking::trees::{COUNTED_HOLDS, ENQUIRY_WATCHES, HOLD_COUNTERS};
 use crate::booking::{consistency, privacy};
+use crate::chart::trees::SEGMENTS;
 use crate::events::versions;
-use crate::indexes::{OPEN_BALANCES, OWED_TO_GUESTS, SEGMENTS};
+use crate::frame::zone;
+use crate::guests;
 use crate::inventory::chunk::night_at;
 use crate::inventory::room_nights;
+use crate::inventory::trees::CALENDAR;
 use crate::invoices::invariants as invoices;
-use crate::room_state::TAKEN_NIGHTS;
+use crate::records::{ENQUIRIES, RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::reports::trees::{OPEN_BALANCES, OWED_TO_GUESTS};
+use crate::rooms::trees::TAKEN_NIGHTS;
 use crate::rooms::{outages, vacancies};
-use crate::state::{
-    CALENDAR, COUNTED_HOLDS, ENQUIRIES, ENQUIRY_WATCHES, HOLD_COUNTERS, RESERVATIONS, ROOM_TYPES, ROOMS,
-};
-use crate::{guests, zone};
 
 /// A number of rooms for each room type and night.
 type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
@@ -63,13 +65,13 @@ pub fn all(view: &View<'_>) -> Vec<String> {
             *reserved.entry(place).or_default() += 1;
         }
     }
-    for (place, rooms) in view.all(&crate::state::BLOCKS).flat_map(|(_, block)| block.blocked()) {
+    for (place, rooms) in view.all(&crate::records::BLOCKS).flat_map(|(_, block)| block.blocked()) {
         *reserved.entry(place).or_default() += i64::from(rooms);
     }
-    for place in view.all(&crate::state::WAITING_MESSAGES).flat_map(|(_, claims)| claims).flatten() {
+    for place in view.all(&crate::booking::trees::WAITING_MESSAGES).flat_map(|(_, claims)| claims).flatten() {
         *reserved.entry(place).or_default() += 1;
     }
-    for (place, rooms) in view.all(&crate::state::LOST_BOOKINGS).flat_map(|(_, lost)| lost.taken) {
+    for (place, rooms) in view.all(&crate::booking::trees::LOST_BOOKINGS).flat_map(|(_, lost)| lost.taken) {
         *reserved.entry(place).or_default() += i64::from(rooms);
     }
     violations.extend(enquiries_are_bounded_and_expire(view));

@@ -5,7 +5,7 @@ use group::Migration;
 use crate::books::losses::Losses;
 use crate::books::state::LOSSES;
 use crate::folio::Posting;
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 
 pub(crate) const ALL: &[Migration] = &[
     Migration::new(

@@ -12,7 +12,7 @@ use protocol::Principal;
 use crate::booking::lists::day_list;
 use crate::hotel::queries::hotel;
 use crate::inventory::calendar::check_bounds;
-use crate::state::RESERVATIONS;
+use crate::records::RESERVATIONS;
 
 #[group::handler]
 fn list(view: &View<'_>, caller: &Principal, request: &ListHeadCounts) -> Result<Vec<HeadCount>, Refusal> {

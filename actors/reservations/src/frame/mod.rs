@@ -1,13 +1,19 @@
 //! The frame of a request: the steps before its rule, which follow from its declaration in the contract. A change ends with
 //! [`save`](crate::booking::save).
 
+pub(crate) mod access;
+pub(crate) mod clock;
+pub(crate) mod money_log;
+pub(crate) mod settings_log;
+pub mod zone;
+
 use contracts::reservations::{Refusal, Reservation};
 use contracts::{scope, staff_may};
 use domain::{HotelId, ReservationId};
 use protocol::{Access, OnRecord, Principal, Timestamp};
 
-use crate::state::RESERVATIONS;
-use crate::{Turn, access, clock};
+use crate::Turn;
+use crate::records::RESERVATIONS;
 
 /// Runs before every dispatch. A request that is declared `at` a hotel needs one of its scopes there.
 pub(crate) fn admit(caller: &Principal, hotel: Option<u128>, rule: Access) -> Result<(), Refusal> {

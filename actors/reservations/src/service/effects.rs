@@ -4,7 +4,7 @@ use contracts::reservations::{Command, MessageHandled, MessageStatus};
 use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 
 use crate::mails::{InvoiceMail, MailError, Mails};
-use crate::state::{HOTELS, RESERVATIONS};
+use crate::records::{HOTELS, RESERVATIONS};
 use crate::{Effect, Occasion, Recipient, Reservations};
 
 /// Performs the effects.

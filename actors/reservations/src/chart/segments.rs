@@ -5,9 +5,7 @@ use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
 use group::View;
 
 use crate::Turn;
-use crate::indexes::SEGMENTS;
-use crate::room_state::{ROOM_SEGMENTS, RoomSegmentKey};
-use crate::state::{Segment, SegmentKey};
+use crate::chart::trees::{ROOM_SEGMENTS, RoomSegmentKey, SEGMENTS, Segment, SegmentKey};
 
 /// The number of rows that a turn reads at a time.
 const PAGE: usize = 256;
@@ -48,7 +46,7 @@ pub(crate) const fn nights(((_, until, ..), segment): &Row) -> Nights {
 }
 
 /// Gives the nights of a row another room.
-pub(super) fn set_room(
+pub(crate) fn set_room(
     reservation: &mut Reservation,
     ((_, until, _, number), segment): Row,
     room: Option<RoomId>,
@@ -80,16 +78,16 @@ pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until:
 }
 
 /// The rows of a room type that end after `from`, and on `last` at the latest.
-pub(super) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
+pub(crate) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
     let prefix = (room_type,);
     let after = before_first(room_type, from);
     view.scan_after(&SEGMENTS, &prefix, &after, false).through(&(room_type, last)).collect()
 }
 
 /// The rows of a room that have a night from `from` to before `until`, in a turn. Stays in a room do not overlap,
-/// so the scan ends with the first that ends later. Of the stays in [`NO_ROOM`](crate::room_state::NO_ROOM), it
+/// so the scan ends with the first that ends later. Of the stays in [`NO_ROOM`](crate::records::NO_ROOM), it
 /// therefore finds for certain only those that end by `until`.
-pub(super) fn in_room(
+pub(crate) fn in_room(
     turn: &Turn<'_>,
     (room_type, room): (RoomTypeId, RoomId),
     from: Date,

@@ -14,9 +14,11 @@ use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, HotelId};
 use protocol::{Personal, Timestamp, codec};
 
+use crate::Turn;
+use crate::frame::clock;
 use crate::hotel::mailed_texts::can_direct;
-use crate::state::{HOTELS, MAILED, Mailed};
-use crate::{Turn, clock};
+use crate::hotel::trees::{MAILED, Mailed};
+use crate::records::HOTELS;
 
 /// How long a recipient counts.
 const WINDOW_SECS: i64 = 24 * 3600;

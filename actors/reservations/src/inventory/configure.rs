@@ -4,7 +4,7 @@ use contracts::reservations::Configure;
 
 use crate::Turn;
 use crate::inventory::ari_watch;
-use crate::state::SETTINGS;
+use crate::records::SETTINGS;
 
 #[group::handler]
 fn configure(turn: &mut Turn<'_>, request: &Configure) {

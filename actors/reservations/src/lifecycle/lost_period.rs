@@ -11,15 +11,17 @@ use domain::{Date, Hotel, HotelId, Money, ReservationId, StayDates};
 use group::View;
 use protocol::{LostPeriod, Timestamp};
 
+use crate::Turn;
+use crate::booking::trees::RECONCILED;
 use crate::booking::{lost_booking, portal_pause};
-use crate::books::Books;
-use crate::books::losses::{self, HotelLosses, LISTED_SECS, Losses};
+use crate::books::losses::{HotelLosses, LISTED_SECS, Losses};
 use crate::books::state::{BOOKS, HELD_CHARGES, HOTEL_LOSSES, LOSSES, RAN_AT};
-use crate::indexes::STAYS;
-use crate::state::{
-    BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, LAST_INVOICE, RECONCILED, RESERVATIONS, TEST_CLOCKS, Timer,
-};
-use crate::{Turn, access, clock, zone};
+use crate::books::{Books, losses};
+use crate::frame::{access, clock, zone};
+use crate::invoices::trees::{INVOICE_SEQUENCE, LAST_INVOICE};
+use crate::records::timer::Timer;
+use crate::records::{BANK, HOTELS, INVOICES, RESERVATIONS, TEST_CLOCKS};
+use crate::rooms::trees::STAYS;
 
 /// The test clocks whose hotels get two days by their own time. The days of others close earlier.
 const TEST_CLOCKS_MAX: usize = 1_000;

@@ -6,7 +6,7 @@ use contracts::reservations::StayStatus;
 use domain::{Date, HotelId, ReservationId, StayDates};
 use group::View;
 
-use crate::indexes::{STAYS, StayKey, StayRow};
+use crate::rooms::trees::{STAYS, StayKey, StayRow};
 
 /// A row of [`STAYS`].
 pub(crate) type Row = (StayKey, StayRow);

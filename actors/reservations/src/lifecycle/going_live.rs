@@ -12,10 +12,12 @@ use protocol::Timestamp;
 
 use crate::booking::{cancel, save};
 use crate::companies::counts;
+use crate::frame::clock;
+use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS};
 use crate::hotel::put;
-use crate::indexes::GUEST_RESERVATIONS;
-use crate::state::{BANK, GUESTS, HOTELS, RESERVATIONS, Timer};
-use crate::{Turn, clock, guests};
+use crate::records::timer::Timer;
+use crate::records::{BANK, HOTELS, RESERVATIONS};
+use crate::{Turn, guests};
 
 /// The number of rows read per turn.
 const BATCH: usize = 100;

@@ -9,8 +9,10 @@ use domain::InvoiceId;
 use domain::text::is_blank;
 
 use crate::booking::{find, require_guest};
-use crate::mail_limits::{self, Wording};
-use crate::state::{COMPANIES, GUESTS, INVOICES, RESERVATIONS};
+use crate::guests::trees::GUESTS;
+use crate::hotel::mail_limits;
+use crate::hotel::mail_limits::Wording;
+use crate::records::{COMPANIES, INVOICES, RESERVATIONS};
 use crate::{Effect, Turn, frame};
 
 /// SMTP's limit on the length of an address.

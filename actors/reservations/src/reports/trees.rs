@@ -1,0 +1,89 @@
+//! The trees and indexes of `reports`: key, value and meaning.
+
+use contracts::reservations::Status;
+use domain::{Date, HotelId, ReservationId};
+use group::Index;
+use protocol::Timestamp;
+
+use crate::records::RESERVATIONS;
+
+group::trees!(
+    /// A hotel's reservations that have ended with an amount still due.
+    pub(crate) const OPEN_BALANCES: Index<(HotelId, ReservationId)> = Index::new(
+        56,
+        "reservations with an open balance",
+        &RESERVATIONS.keys(|id, found| {
+            let has_ended = !matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
+            (has_ended && !found.origin.is_discarded && found.totals().due > 0).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations with an amount owed to the guest.
+    pub(crate) const OWED_TO_GUESTS: Index<(HotelId, ReservationId)> = Index::new(
+        75,
+        "reservations with an amount owed to the guest",
+        &RESERVATIONS.keys(|id, found| {
+            let scheduled = found.billing.refund_due_at.map_or(0, |_| found.deferred_refund());
+            (!found.origin.is_discarded && found.owed_to_guest() > scheduled).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations with a refund from the bank's dashboard that staff has to explain.
+    pub(crate) const UNEXPLAINED_REFUNDS: Index<(HotelId, ReservationId)> = Index::new(
+        206,
+        "reservations with an unexplained refund",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.origin.is_discarded && found.unexplained_refunds() > 0).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// The reservations of a hotel whose guests still need a mail that was held back.
+    pub(crate) const UNSENT_MAILS: Index<(HotelId, ReservationId)> = Index::new(
+        161,
+        "reservations with unsent mails",
+        &RESERVATIONS.keys(|id, found| {
+            let is_open = found.correspondence.has_unsent_mail && found.booker.erased_at.is_none();
+            (is_open && !found.origin.is_discarded && found.status().takes_rooms())
+                .then_some((found.hotel, *id))
+        }),
+    );
+
+    /// The reservations whose guests have the text on keys, and have cancelled or postponed that stay: by its last day, with the time of the mail.
+    pub(crate) const EXPOSED_KEYS: Index<(HotelId, Date, ReservationId), Timestamp> = Index::new(
+        162,
+        "exposed keys",
+        &RESERVATIONS.entries(|id, found| {
+            let (at, until) = found.correspondence.keys_known?;
+            let is_off = found.status() == Status::Cancelled || found.dates().check_in() >= until;
+            (is_off && !found.origin.is_discarded).then_some(((found.hotel, until, *id), at))
+        }),
+    );
+
+    /// The reservations of a hotel that have a payment with an open dispute.
+    pub(crate) const DISPUTED: Index<(HotelId, ReservationId)> = Index::new(
+        205,
+        "disputed reservations",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.origin.is_discarded && found.open_dispute().is_some()).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations for which staff has to find out what the portal will pay.
+    pub(crate) const PORTAL_QUESTIONS: Index<(HotelId, ReservationId)> = Index::new(
+        152,
+        "reservations with a question to their portal",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.origin.is_discarded && found.has_portal_question()).then_some((found.hotel, *id))
+        }),
+    );
+
+    /// A hotel's reservations with an amount to charge to a virtual card, by the first day for that.
+    pub(crate) const VIRTUAL_CARDS: Index<(HotelId, Date, ReservationId)> = Index::new(
+        153,
+        "reservations with a virtual card to charge",
+        &RESERVATIONS.keys(|id, found| {
+            (!found.origin.is_discarded && found.due_from_virtual_card() > 0)
+                .then(|| (found.hotel, found.virtual_card_from(), *id))
+        }),
+    );
+);
