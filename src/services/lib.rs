@@ -390,13 +390,13 @@ pub fn mount_apis(
             )
             .complete(apis.retention),
         )
-        .problems(users::PROBLEMS);
+        .problems(contracts::users::problems::ALL);
     #[cfg(feature = "search")]
     let server = server
         .service("search", "Auberge search", search::rest::api(client(), cursors()))
         .fast_path(search::rest::LIST_HOTELS, search::rest::fast_path(client(), cursors()))
         .body_limit(search::rest::UPLOAD_PATH, search::rest::UPLOAD_BYTES_MAX)
-        .problems(search::rest::ALL);
+        .problems(contracts::search::problems::ALL);
     #[cfg(feature = "reservations")]
     let server = server
         .service(
@@ -414,7 +414,7 @@ pub fn mount_apis(
         )
         .body_limit(reservations_api::IMPORT_PATHS[0], reservations_api::IMPORT_BYTES_MAX)
         .body_limit(reservations_api::IMPORT_PATHS[1], reservations_api::IMPORT_BYTES_MAX)
-        .problems(reservations_api::PROBLEMS);
+        .problems(contracts::reservations::problems::ALL);
     #[cfg(feature = "channels")]
     let server = server
         .service(
@@ -448,7 +448,7 @@ pub fn mount_apis(
     #[cfg(feature = "payments")]
     let server = server
         .service("payments", "Auberge payments", payments::rest::api(client(), bills))
-        .problems(payments::rest::ALL);
+        .problems(contracts::payments::problems::ALL);
     #[cfg(feature = "pdf")]
     let server =
         server.service("pdf", "Auberge documents", pdf::api(client(), cursors())).problems(pdf::PROBLEMS);

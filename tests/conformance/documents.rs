@@ -120,10 +120,10 @@ fn problem_types_are_those_that_clients_know() {
     let mut kinds: Vec<&edge::ProblemType> = Vec::new();
     for some in [
         edge::problem_types::ALL,
-        users::PROBLEMS,
-        search::rest::ALL,
-        reservations_api::PROBLEMS,
-        payments::rest::ALL,
+        contracts::users::problems::ALL,
+        contracts::search::problems::ALL,
+        contracts::reservations::problems::ALL,
+        contracts::payments::problems::ALL,
         events::rest::ALL,
         pdf::PROBLEMS,
     ] {

@@ -14,7 +14,7 @@ mod void;
 
 use std::sync::Arc;
 
-use api_types::{Body, scope};
+use api_types::{Body, failed, scope};
 use contracts::payment_input::RefundTerms;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
@@ -25,7 +25,7 @@ use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
     SignedIn, WithETag,
 };
-use group::{Call, Client, Credentials, Failure};
+use group::{Call, Client, Credentials};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
@@ -38,8 +38,7 @@ pub use card_form::CardFormApi;
 pub use disputes::{Dispute, DisputeStatus};
 pub use documents::DocumentsApi;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingsApi};
-pub use problems::ALL;
-use problems::{payment_failure_problem, payment_problem};
+use problems::payment_failure_problem;
 use requests::{DisputeDecision, DisputeOutcome, PaymentCreate, RefundCreate, RefundSettle};
 pub use types::{
     Attention, NextAction, Payment, PaymentFailure, PaymentStatus, Refund, RefundReceipt, RefundStatus,
@@ -427,17 +426,13 @@ fn verified_event(
     let secret = secret.ok_or_else(|| ApiError::not_found("Webhooks are not configured."))?;
     match Signature::check(secret, signature, body, Timestamp::wall_clock()) {
         Signature::Good => read_event(body).ok_or_else(|| ApiError::bad_request("The body is not an event.")),
-        Signature::Stale => Err(ApiError::new(&problems::STALE_SIGNATURE)),
-        Signature::Wrong => Err(ApiError::new(&problems::BAD_SIGNATURE)),
+        Signature::Stale => Err(ApiError::new(&contracts::payments::problems::STALE_SIGNATURE)),
+        Signature::Wrong => Err(ApiError::new(&contracts::payments::problems::BAD_SIGNATURE)),
     }
 }
 
 fn position(payment: &payments::Payment) -> PaymentCursor {
     payment.position()
-}
-
-fn failed(failure: Failure<payments::Refusal>) -> ApiError {
-    edge::api_error(failure, payment_problem)
 }
 
 fn not_made(failure: RefundFailure) -> ApiError {

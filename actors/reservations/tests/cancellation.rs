@@ -1,6 +1,7 @@
 //! Until when and by whom a reservation can be cancelled, and who pays for it.
 
 use crate::common::*;
+use contracts::Explain;
 use contracts::payments::{Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     Cancel, CancelledBy, CheckIn, CheckOut, DayList, GetDayList, InvalidField, NoShow, Refund, RefundStatus,

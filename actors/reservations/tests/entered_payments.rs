@@ -1,5 +1,6 @@
 //! Money that staff enters: any amount at any time, and its void.
 
+use contracts::Explain;
 use contracts::payments::{
     self as bank, BankMode, BeginPayment, CapturedPayment, EnteredPayment, HotelMethod, Payments, RefundSums,
     RestoreVoid, Tender,

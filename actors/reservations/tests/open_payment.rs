@@ -1,5 +1,6 @@
 //! One turn checks and opens a payment, and sends it to `payments`.
 
+use contracts::Explain;
 use contracts::payments::{self as bank, BankMode, CheckOpenPayment, HotelMethod, NotPayable, Payments};
 use contracts::reservations::PaymentOpening::{self, Opened, Refused};
 use contracts::reservations::{Payer, PaymentFailed, RecordPayment, Refusal, Reservation, StartPayment};

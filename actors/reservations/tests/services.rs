@@ -159,8 +159,9 @@ pub fn test_api(sandbox: bool) -> TestApi {
         visitor::attempts::AttemptLimits::in_memory(),
     );
     let server = edge::Server::new(edge::Settings::default()).service("reservations", "Reservations", api);
-    let server =
-        Box::new(poem::endpoint::ToDynEndpoint(server.problems(reservations_api::PROBLEMS).endpoint()));
+    let server = Box::new(poem::endpoint::ToDynEndpoint(
+        server.problems(contracts::reservations::problems::ALL).endpoint(),
+    ));
     TestApi { services, links, outbox, server }
 }
 

@@ -22,7 +22,7 @@ mod staff;
 mod state;
 
 pub use effects::UserEffects;
-pub use rest::{Api, PROBLEMS};
+pub use rest::Api;
 pub use service::{Effect, Notice, Timer, Users};
 
 /// The service of each [`group::handler`] in this crate.

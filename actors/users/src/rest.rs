@@ -8,15 +8,15 @@ mod staff;
 
 use std::sync::Arc;
 
-use api_types::{Body, Update, invalid, scope};
+use api_types::{Body, Update, failed, invalid, problem, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
     Account, GetOwnAccount, ListAccounts, MailLink, NewPassword, PasswordResetCreate, Refusal,
-    ResendVerification, UpdateProfile, VerifyEmail,
+    ResendVerification, UpdateProfile, VerifyEmail, problems,
 };
 use edge::{
     ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, NoContent, Page, Problem,
-    ProblemType, SignedIn, Unchecked, WithETag, problem_types,
+    SignedIn, Unchecked, WithETag,
 };
 use group::{Client, Credentials, Failure};
 use input::Faults;
@@ -32,30 +32,6 @@ use self::bodies::{
     EmailChange, EmailVerify, PasswordChange, PasswordResetConfirm, Registration, User, UserClose,
     UserCreate, UserUpdate,
 };
-
-edge::problems! {
-    /// A link from a mail has expired or was used.
-    BAD_LINK = "bad-link", "The link is no longer valid", 410;
-    /// The current password is required to change the password or the address, and to close the account.
-    WRONG_PASSWORD = "wrong-password", "The current password is wrong", 403;
-    /// The token of a client or service was sent where a user's token is required.
-    NOT_A_USER = "not-a-user", "Only a signed-in user can do this", 403;
-    /// Roles go to accounts only whose address is verified.
-    UNVERIFIED = "unverified-address", "The email address of the account is not verified", 409;
-    /// Another account has the email address.
-    ADDRESS_TAKEN = "address-taken", "Another account has this email address", 409;
-    /// Staff cannot take the role away from themselves.
-    OWN_ROLE = "own-role", "Only another member of staff can revoke your role", 409;
-    /// A hotel has at most 50 open invitations.
-    TOO_MANY_INVITATIONS = "too-many-invitations", "The hotel has too many open invitations", 409;
-    /// A stay is still to come, a payment or a refund is open, or the account has a role. The detail names each reason.
-    STILL_NEEDED = "data-still-needed", "The data is still needed", 409;
-    /// Several people use the email address. `names` lists them.
-    SEVERAL_PEOPLE = "several-people", "Several people use this address", 409;
-}
-
-/// The problem types of this API.
-pub static PROBLEMS: &[&ProblemType] = ALL;
 
 #[derive(Tags)]
 enum Tag {
@@ -101,33 +77,10 @@ impl Api {
     }
 }
 
-fn problem(refusal: Refusal) -> Problem {
-    let of = |kind| api_types::refused(kind, &refusal);
-    match refusal {
-        Refusal::NotYourHotel | Refusal::WrongCode => of(&problem_types::FORBIDDEN),
-        Refusal::PartialAccess => of(&problem_types::INSUFFICIENT_SCOPE),
-        Refusal::OwnRole => of(&OWN_ROLE),
-        Refusal::NotInvited | Refusal::NoSuchUser => of(&problem_types::NOT_FOUND),
-        Refusal::TooManyInvitations => of(&TOO_MANY_INVITATIONS),
-        Refusal::BadLink => of(&BAD_LINK),
-        Refusal::Stale(_) => of(&problem_types::PRECONDITION_FAILED),
-        Refusal::NotAUser => of(&NOT_A_USER),
-        Refusal::Unverified => of(&UNVERIFIED),
-        Refusal::AddressTaken => of(&ADDRESS_TAKEN),
-        Refusal::SecondFactorExists => of(&problem_types::CONFLICT),
-        Refusal::TooManyMails(secs) => of(&problem_types::RATE_LIMITED).retry_after(secs),
-        Refusal::Invalid(_) => of(&problem_types::INVALID),
-    }
-}
-
-fn failed(failure: Failure<Refusal>) -> ApiError {
-    edge::api_error(failure, problem)
-}
-
 fn account_failed(error: AccountError) -> ApiError {
     match error {
         AccountError::WrongPassword => {
-            Problem::new(&WRONG_PASSWORD).field("/password", "wrong-password", "is wrong").into()
+            Problem::new(&problems::WRONG_PASSWORD).field("/password", "wrong-password", "is wrong").into()
         }
         AccountError::FactorRequired => {
             ApiError::forbidden("This account has a second factor: change its address on the account page.")
@@ -352,7 +305,7 @@ impl Api {
     /// The use cases, as `svc:users`. A token does not show whether its user has presented a second factor.
     async fn accounts(&self, request: &Request, caller: &edge::Caller) -> Result<Accounts, ApiError> {
         let token = self.credentials.service_token("users", None).await;
-        let token = token.map_err(|unavailable| failed(Failure::Unavailable(unavailable)))?;
+        let token = token.map_err(|unavailable| failed(Failure::<Refusal>::Unavailable(unavailable)))?;
         Ok(Accounts {
             client: self.client.clone(),
             attempts: self.attempts.clone(),

@@ -82,6 +82,7 @@ pub use payload::{
 };
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
+pub use protocol::problems;
 pub use response::{
     Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, NoContent, NoStore, Pdf, Secret,
     WithETag, Xml,

@@ -57,11 +57,11 @@ impl Api {
                 Ok(_) | Err(Failure::Refused(Refusal::NoConnection)) => {
                     return Err(problem(Refusal::Changed).into());
                 }
-                Err(failure) => return Err(edge::api_error(failure, problem)),
+                Err(failure) => return Err(api_types::failed(failure)),
             }
         }
         let connected = connection::connect(client, &call, &self.shared.secrets, hotel, &access).await;
-        Ok(self.shown(*connected.map_err(|failure| edge::api_error(failure, problem))?))
+        Ok(self.shown(*connected.map_err(api_types::failed)?))
     }
 
     /// Get the connection to a channel manager
@@ -112,7 +112,7 @@ impl Api {
                 }
                 // The update reports that, after the faults of the body.
                 Err(Failure::Refused(Refusal::NoConnection)) => {}
-                Err(failure) => return Err(edge::api_error(failure, problem)),
+                Err(failure) => return Err(api_types::failed(failure)),
             }
         }
         let new = api_types::patched(new, &change)?;

@@ -1,9 +1,8 @@
 //! Operations on the calendar feeds of portals.
 
-use api_types::{Body, scope};
+use api_types::{Body, failed, scope};
 use contracts::channels::{Feed, RefreshFeed, Refusal, RemoveFeed};
 use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use group::Failure;
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
@@ -60,10 +59,6 @@ impl Api {
             by: feed.by,
         }
     }
-}
-
-fn failed(failure: Failure<Refusal>) -> ApiError {
-    edge::api_error(failure, problem)
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Channels")]

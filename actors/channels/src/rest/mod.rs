@@ -6,8 +6,9 @@ mod inbox;
 
 use std::sync::Arc;
 
-use contracts::channels::{Channels, Refusal};
-use edge::{ApiError, Cursors, Problem, problem_types};
+use api_types::problem;
+use contracts::channels::Channels;
+use edge::{ApiError, Cursors};
 use group::{Call, Client, Credentials};
 use outbound::AddressRule;
 use poem_openapi::{OpenApi, Tags};
@@ -50,31 +51,6 @@ impl Dependencies {
         call: &Call,
         request: M,
     ) -> Result<M::Reply, ApiError> {
-        self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
-    }
-}
-
-/// The problem of a refusal.
-fn problem(refusal: Refusal) -> Problem {
-    let of = |kind| Problem::new(kind).detail(wording::for_developers(&refusal));
-    match &refusal {
-        Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
-        Refusal::MissingScope { scope } => {
-            of(&problem_types::INSUFFICIENT_SCOPE).with("scopes", &vec![scope.clone()])
-        }
-        Refusal::NoConnection => of(&problem_types::NOT_FOUND),
-        Refusal::UnknownAtProvider | Refusal::MappedTwice => {
-            of(&problem_types::UNPROCESSABLE).fields([api_types::refused_field("/mapping", &refusal)])
-        }
-        Refusal::PropertyTaken | Refusal::NothingMapped | Refusal::ConnectionIsOn => {
-            of(&problem_types::CONFLICT)
-        }
-        Refusal::NoSuchFeed | Refusal::NoSuchRoom => of(&problem_types::NOT_FOUND),
-        Refusal::InvalidFeedUrl | Refusal::TooManyFeeds { .. } => {
-            Problem::new(&problem_types::INVALID).fields([api_types::refused_field("/url", &refusal)])
-        }
-        Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
-        Refusal::NoSuchMessage => of(&problem_types::NOT_FOUND),
-        Refusal::WrongResolution => of(&problem_types::CONFLICT),
+        self.client.call(call, request).await.map_err(api_types::failed)
     }
 }

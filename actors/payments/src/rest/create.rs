@@ -8,7 +8,7 @@ use edge::{ApiError, Problem};
 use group::Call;
 
 use super::Api;
-use super::problems::{PAYMENT_OPEN, reservation_problem};
+use super::problems::reservation_problem;
 use super::requests::PaymentCreate;
 
 const METHOD: &str = "/payment_method";
@@ -113,7 +113,7 @@ impl Api {
         reservation: ReservationId,
         problem: Problem,
     ) -> Problem {
-        if !std::ptr::eq(problem.kind(), &PAYMENT_OPEN) {
+        if !std::ptr::eq(problem.kind(), &contracts::payments::problems::PAYMENT_OPEN) {
             return problem;
         }
         let found = self.client.call(call, ListReservationPayments { reservation }).await.unwrap_or_default();

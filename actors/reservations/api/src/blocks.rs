@@ -209,7 +209,7 @@ impl Api {
             {
                 Err(Failure::Refused(Refusal::Changed)) if expected.is_none() => {}
                 result => {
-                    return Ok(self.with_etag(result.map_err(|failure| edge::api_error(failure, problem))?));
+                    return Ok(self.with_etag(result.map_err(api_types::failed)?));
                 }
             }
         }
@@ -345,8 +345,7 @@ impl Api {
         let list = RoomingList { hotel: &hotel, block, text: &file.0.csv, locale: language::Locale::DEFAULT };
         let outcome =
             list.run(&self.0.client, &call, if dry_run.0 { Mode::DryRun } else { Mode::Import }).await;
-        let Outcome { bookings, errors, reservations } =
-            outcome.map_err(|failure| edge::api_error(failure, problem))?;
+        let Outcome { bookings, errors, reservations } = outcome.map_err(api_types::failed)?;
         Ok(Json(RoomingListResult {
             imported: !reservations.is_empty(),
             created: (if reservations.is_empty() { bookings.len() } else { reservations.len() }) as u32,

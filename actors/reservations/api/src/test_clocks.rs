@@ -13,7 +13,7 @@ use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
-use super::{Shared, Tag, problem, problems};
+use super::{Shared, Tag, problems};
 
 pub(super) struct Api(pub Shared);
 
@@ -169,7 +169,7 @@ impl Api {
                 Err(Failure::Refused(Refusal::TestClockIsLater { now })) => {
                     contracts::reservations::TestClock { now, ..clock }
                 }
-                Err(failure) => return Err(edge::api_error(failure, problem)),
+                Err(failure) => return Err(api_types::failed(failure)),
             };
         }
         Ok(clock)

@@ -17,9 +17,7 @@ use contracts::search::{
     FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities, SuggestDestinations,
 };
 use domain::{HotelId, StayDates};
-use edge::{
-    ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, WithETag, WrittenJson, problem_types,
-};
+use edge::{ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, WithETag, WrittenJson};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::ToJSON as _;
 use poem_openapi::{OpenApi, Tags};
@@ -34,13 +32,6 @@ pub use hotel::HotelProfile;
 pub(crate) use list::{CheapestOffer, OtherRoom, kilometres, rating};
 pub use list::{HotelItem, HotelList};
 pub use photos::{PhotosApi, UPLOAD_BYTES_MAX, UPLOAD_PATH};
-
-edge::problems! {
-    /// No city has the requested id or name.
-    NO_SUCH_CITY = "no-such-city", "There is no such city", 404;
-    /// The check-in date is in the past.
-    STAY_IN_THE_PAST = "stay-in-the-past", "The stay begins in the past", 422;
-}
 
 #[derive(Tags)]
 enum Tag {
@@ -80,30 +71,6 @@ struct Api(Shared);
 pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
     let shared = Shared { client: client.clone(), cursors: cursors.clone() };
     (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client, cursors })
-}
-
-/// The problem document for a refusal.
-fn problem(refusal: Refusal) -> Problem {
-    let of = |kind| api_types::refused(kind, &refusal);
-    match &refusal {
-        Refusal::NoSuchHotel | Refusal::NoSuchPhoto | Refusal::NoSuchReview => of(&problem_types::NOT_FOUND),
-        Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
-        Refusal::TooManyPhotos { .. }
-        | Refusal::PhotoTooLarge
-        | Refusal::InvalidReview(_)
-        | Refusal::Party(_) => of(&problem_types::UNPROCESSABLE),
-        Refusal::NoSuchRoomType | Refusal::LogoIsNoPhoto => of(&problem_types::INVALID),
-        Refusal::PhotoChanged => of(&problem_types::PRECONDITION_FAILED),
-        Refusal::NoSuchCity => of(&NO_SUCH_CITY),
-        Refusal::UncertainCity { candidates } => {
-            let listed: Vec<_> = candidates
-                .iter()
-                .map(|one| serde_json::json!({ "id": one.kind.api_id(one.id), "full_name": one.full_name }))
-                .collect();
-            of(&NO_SUCH_CITY).with("candidates", &listed)
-        }
-        Refusal::StayInThePast { .. } => of(&STAY_IN_THE_PAST),
-    }
 }
 
 impl Shared {
@@ -393,4 +360,13 @@ mod tests {
             assert!(document["paths"][path]["get"]["operationId"].is_string(), "{path}");
         }
     }
+}
+
+fn problem(refusal: Refusal) -> Problem {
+    let Refusal::UncertainCity { candidates } = &refusal else { return api_types::problem(refusal) };
+    let listed: Vec<_> = candidates
+        .iter()
+        .map(|city| serde_json::json!({ "id": city.kind.api_id(city.id), "full_name": city.full_name }))
+        .collect();
+    api_types::problem(refusal).with("candidates", &listed)
 }

@@ -42,7 +42,7 @@ pub use party::TaxAtHotel;
 pub use payer::{Payer, PayerKind, RoutingPayer};
 pub use payment_method::PaymentMethodCode;
 pub use price::{Nightly, Tax};
-pub use refusal::{refused, refused_field};
+pub use refusal::{failed, problem, refused, refused_field};
 pub use restrictions::RatePlanRestriction;
 pub use retry::{claim_key, first_value};
 pub use review::{Review, ReviewAnswer, ReviewStatus};

@@ -3,8 +3,6 @@
 use domain::{StayDates, StayError};
 use edge::ApiError;
 use input::{Code, Faults};
-use language::Locale;
-use wording::Coded;
 
 /// Converts a date for the API.
 pub fn date(date: domain::Date) -> edge::Date {
@@ -22,7 +20,7 @@ pub fn contract_date(date: edge::Date) -> domain::Date {
 /// 422 that names `check_out`.
 pub fn stay(check_in: edge::Date, check_out: edge::Date) -> Result<StayDates, ApiError> {
     StayDates::new(contract_date(check_in), contract_date(check_out)).map_err(|error: StayError| {
-        ApiError::unprocessable("/check_out", error.code(Locale::DEFAULT).name, error.to_string())
+        ApiError::unprocessable("/check_out", contracts::Explain::explain(&error).code, error.to_string())
     })
 }
 

@@ -245,3 +245,19 @@ protocol::contract! {
 pub fn user_key(user: UserId) -> u128 {
     codec::hash128(&[b"user", &user.0.to_be_bytes()])
 }
+
+/// Only the refusals that staff can get have words. OAuth has error codes of its own.
+impl crate::Explain for Refusal {
+    fn explain(&self) -> crate::Explanation {
+        crate::Explanation::from(match self {
+            Self::NotYourHotel => input::Code::new("refused-not-your-hotel"),
+            Self::MissingScope { scope } => {
+                input::Code::new("refused-missing-scope").with("scope", scope.as_str())
+            }
+            Self::TooManyClients => {
+                input::Code::new("refused-too-many-clients").with("max", HOTEL_CLIENTS_MAX)
+            }
+            _ => input::Code::new("refused-other"),
+        })
+    }
+}

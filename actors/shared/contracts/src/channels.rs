@@ -14,6 +14,7 @@ use domain::{HotelId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use crate::Explain;
 use crate::reservations::Nights;
 
 /// The availability, rates or restrictions of a connected hotel may have changed.
@@ -39,36 +40,47 @@ pub struct CatchUpPortals {
 }
 
 /// A domain refusal. Stored: variants are only appended.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, Explain)]
 #[error("{self:?}")]
 pub enum Refusal {
+    #[refusal("refused-not-your-hotel", problem = FORBIDDEN)]
     NotYourHotel,
-    MissingScope {
-        scope: String,
-    },
+    #[refusal("refused-missing-scope", scope, problem = INSUFFICIENT_SCOPE, pub scopes = vec![scope.clone()])]
+    MissingScope { scope: String },
     /// The request is based on an earlier version.
+    #[refusal("refused-changed", problem = PRECONDITION_FAILED)]
     Changed,
+    #[refusal("refused-no-connection", problem = NOT_FOUND)]
     NoConnection,
     /// The channel manager lacks a property, room or price of the mapping, or derives that price itself.
+    #[refusal("refused-unknown-at-provider", field = "mapping")]
     UnknownAtProvider,
     /// A room or a price occurs twice in the mapping.
+    #[refusal("refused-mapped-twice", field = "mapping")]
     MappedTwice,
     /// Another hotel is mapped to this property.
+    #[refusal("refused-property-taken", problem = CONFLICT)]
     PropertyTaken,
     /// Switching on needs a mapped room.
+    #[refusal("refused-nothing-mapped", problem = CONFLICT)]
     NothingMapped,
     /// The property changes only while the connection is off.
+    #[refusal("refused-connection-is-on", problem = CONFLICT)]
     ConnectionIsOn,
+    #[refusal("refused-no-such-feed", problem = NOT_FOUND)]
     NoSuchFeed,
+    #[refusal("refused-no-such-room", problem = NOT_FOUND)]
     NoSuchRoom,
-    TooManyFeeds {
-        max: u32,
-    },
+    #[refusal("invalid-too-many-feeds", max, problem = INVALID, field = "url")]
+    TooManyFeeds { max: u32 },
     /// It is no URL, or not an allowed one.
+    #[refusal("invalid-feed-url", problem = INVALID, field = "url")]
     InvalidFeedUrl,
     /// A later revision may have replaced it.
+    #[refusal("refused-no-such-message", problem = NOT_FOUND)]
     NoSuchMessage,
     /// The message does not need staff, or has no problem that this resolves.
+    #[refusal("refused-wrong-resolution", problem = CONFLICT)]
     WrongResolution,
 }
 

@@ -14,6 +14,7 @@
 pub mod auth;
 pub mod channels;
 pub mod events;
+mod explanation;
 pub mod gap;
 mod invoice_address;
 mod managed;
@@ -27,6 +28,8 @@ pub mod search;
 pub mod ui;
 pub mod users;
 
+use contracts_derive::Explain;
+pub use explanation::{Explain, Explanation, Variable};
 pub use managed::{
     ALL_HOTELS, HotelRole, common_hotels, hotels_of, may_at_all_hotels, names_all_hotels, role_at, staff_may,
     staff_roles,

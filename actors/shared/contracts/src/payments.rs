@@ -13,6 +13,7 @@ mod numbering;
 mod payable;
 mod payment;
 mod privacy;
+pub mod problems;
 mod receipt;
 mod reconciliation;
 mod recovery_record;

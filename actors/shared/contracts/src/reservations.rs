@@ -79,6 +79,7 @@ mod portal_money;
 mod post_line;
 mod posting_input;
 mod privacy;
+pub mod problems;
 mod progress;
 mod received;
 mod reconciliation;

@@ -4,6 +4,7 @@ mod brand;
 mod destination;
 mod photo;
 mod prices;
+pub mod problems;
 mod review;
 mod site_map;
 
@@ -29,6 +30,8 @@ use domain::TaxAmount;
 use domain::{Currency, Date, DayRestrictions, Hotel, HotelId, MealPlan, RatePlanId, RoomTypeId, StayDates};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
+
+use crate::Explain;
 
 /// The calendar entry of one night of a room type. A night without an entry has the room type's number of rooms, the
 /// prices of the season, and no restrictions.
@@ -118,38 +121,50 @@ pub struct TakenRooms {
 }
 
 /// Why a query is refused. `Display` is for logs: the crate `wording` has the words.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, Explain)]
 #[error("{self:?}")]
 pub enum Refusal {
+    #[refusal("refused-no-such-hotel", problem = NOT_FOUND)]
     NoSuchHotel,
     /// No city has this name or id.
+    #[refusal("refused-no-such-city", field = "city", problem = problems::NO_SUCH_CITY)]
     NoSuchCity,
     /// The check-in date is in the past.
+    #[refusal("refused-stay-in-the-past", today, field = "check_in", problem = problems::STAY_IN_THE_PAST)]
     StayInThePast {
         /// The current date in the city.
         today: Date,
     },
     /// The numbers of guests and rooms do not fit: the rule of offers.
+    #[refusal(value)]
     Party(domain::party::PartyError),
     /// No place has this name, but some have a similar one, or one that begins with it.
+    #[refusal("refused-uncertain-city", names = full_names(candidates), field = "city", problem = problems::NO_SUCH_CITY)]
     UncertainCity {
         /// The most likely ones first.
         candidates: Vec<CityCandidate>,
     },
+    #[refusal("refused-no-such-review", problem = NOT_FOUND)]
     NoSuchReview,
     /// Staff answer reviews of their own hotels, and only managers of all hotels publish reviews.
+    #[refusal("refused-not-manager", problem = FORBIDDEN)]
     NotYourHotel,
+    #[refusal(value)]
     InvalidReview(InvalidReview),
+    #[refusal("refused-no-such-photo", problem = NOT_FOUND)]
     NoSuchPhoto,
-    TooManyPhotos {
-        max: u32,
-    },
+    #[refusal("refused-too-many-photos", max, field = "image")]
+    TooManyPhotos { max: u32 },
     /// Its files are too large, or its description is too long.
+    #[refusal("refused-photo-too-large", field = "image")]
     PhotoTooLarge,
+    #[refusal("refused-changed", problem = PRECONDITION_FAILED)]
     PhotoChanged,
     /// The subject of a photo is invalid.
+    #[refusal("refused-no-such-room-type", field = "room_type_id", problem = INVALID)]
     NoSuchRoomType,
     /// A logo and a photo are stored in different sizes.
+    #[refusal("refused-logo-is-no-photo", field = "room_type_id", problem = INVALID)]
     LogoIsNoPhoto,
 }
 
@@ -536,4 +551,8 @@ protocol::contract! {
         Brand(Brand),
         FewHotels(Vec<HotelDetails>),
     }
+}
+
+fn full_names(candidates: &[CityCandidate]) -> String {
+    candidates.iter().map(|candidate| candidate.full_name.as_str()).collect::<Vec<_>>().join("; ")
 }

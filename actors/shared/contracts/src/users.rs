@@ -4,6 +4,7 @@ mod check;
 mod entered;
 mod passkey;
 mod privacy;
+pub mod problems;
 mod second_factor;
 mod security_log;
 mod staff;
@@ -37,7 +38,7 @@ use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route, Timestamp, VariantOf, codec};
 use serde::{Deserialize, Serialize};
 
-use crate::{HotelRole, scope};
+use crate::{Explain, HotelRole, scope};
 
 /// The shortest password, in characters.
 pub const PASSWORD_CHARS_MIN: usize = 10;
@@ -337,39 +338,54 @@ pub struct ListAccounts {
 pub struct WrongPassword;
 
 /// A domain refusal. `Display` is for logs: the crate `wording` has the words.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, Explain)]
 #[error("{self:?}")]
 pub enum Refusal {
     /// The account does not exist or is closed.
+    #[refusal("refused-no-such-user", problem = NOT_FOUND)]
     NoSuchUser,
     /// The link is forged, has expired, or was used.
+    #[refusal("refused-bad-link", problem = problems::BAD_LINK)]
     BadLink,
     /// The account has another version than expected: its current version.
+    #[refusal("refused-changed", problem = PRECONDITION_FAILED)]
     Stale(u64),
     /// The caller is a client or a service, not a user.
+    #[refusal("refused-not-a-user", problem = problems::NOT_A_USER)]
     NotAUser,
     /// A field is invalid.
+    #[refusal(value, problem = INVALID)]
     Invalid(InvalidField),
     /// The email address of the account is not verified.
+    #[refusal("refused-unverified", problem = problems::UNVERIFIED)]
     Unverified,
     /// Another account has the email address.
+    #[refusal("refused-address-taken", problem = problems::ADDRESS_TAKEN)]
     AddressTaken,
     /// Mails to this account were requested too often. The next one can be requested after this number of seconds.
+    #[refusal("refused-too-many-mails", minutes = value.div_ceil(60), problem = RATE_LIMITED, retry_after = *value)]
     TooManyMails(u32),
     /// Two-step verification is on already.
+    #[refusal("refused-second-factor-exists", problem = CONFLICT)]
     SecondFactorExists,
     /// The code of the authenticator app is wrong or was used, or two-step verification is off; or a passkey is unknown or has
     /// signed a newer challenge.
+    #[refusal("refused-wrong-code", problem = FORBIDDEN)]
     WrongCode,
     /// The caller is not staff of this hotel and no administrator.
+    #[refusal("refused-not-your-hotel", problem = FORBIDDEN)]
     NotYourHotel,
     /// Staff cannot take the role away from themselves.
+    #[refusal("refused-own-role", problem = problems::OWN_ROLE)]
     OwnRole,
     /// See [`INVITATIONS_MAX`].
+    #[refusal("refused-too-many-invitations", max = INVITATIONS_MAX, problem = problems::TOO_MANY_INVITATIONS)]
     TooManyInvitations,
     /// There is no valid invitation to the caller's address.
+    #[refusal("refused-not-invited", problem = NOT_FOUND)]
     NotInvited,
     /// The token lacks one of the scopes that an export of the user's data needs.
+    #[refusal("refused-partial-access", problem = INSUFFICIENT_SCOPE)]
     PartialAccess,
 }
 

@@ -3,17 +3,11 @@
 //! Messages in `common.ftl` and `refusals.ftl` can be shown to guests, and are in all languages. Those in `hints.ftl` are for
 //! developers, in English. The others are in the languages of staff.
 
-mod auth;
-mod channels;
-mod companies;
-mod payments;
-mod reservations;
-mod search;
-mod users;
 mod variable;
 
 use std::sync::LazyLock;
 
+use contracts::{Explain, Explanation};
 use input::Code;
 use language::{Catalogue, Language, Locale, Value, files};
 
@@ -76,58 +70,51 @@ pub trait Worded {
     }
 }
 
-/// A refusal that has a code, and so is [`Worded`].
-pub trait Coded {
-    /// Its code, with dates and amounts formatted for the locale.
-    fn code(&self, locale: Locale) -> Code;
-
-    /// [`Worded::path`] without the first slash.
-    fn member(&self) -> Option<&'static str> {
-        None
-    }
-
-    /// See [`Worded::is_conflict`].
-    fn is_stale(&self) -> bool {
-        false
+/// The code of a refusal, with dates and amounts formatted for the locale.
+pub fn code(locale: Locale, refusal: &impl Explain) -> Code {
+    let Explanation { code: name, variables, .. } = refusal.explain();
+    Code {
+        name,
+        values: variables.into_iter().map(|(name, value)| (name, variable::shown(value, locale))).collect(),
     }
 }
 
-impl<T: Coded> Worded for T {
+impl<T: Explain> Worded for T {
     fn words(&self, locale: Locale) -> String {
-        let code = self.code(locale);
+        let code = code(locale, self);
         let is_worded =
             Language::STAFF.contains(&locale.language) || MESSAGES.has(locale.language, code.name);
         if is_worded { words(locale, &code) } else { for_guests(locale, self) }
     }
 
     fn path(&self) -> Option<String> {
-        self.member().map(|member| format!("/{member}"))
+        self.explain().field.map(|member| format!("/{member}"))
     }
 
     fn is_conflict(&self) -> bool {
-        self.is_stale()
+        self.explain().problem == Some(&protocol::problem_types::PRECONDITION_FAILED)
     }
 }
 
 /// The words for a refusal on a guest's page. They are the same in all languages: a refusal that is worded for staff gets a general sentence.
-pub fn for_guests(locale: Locale, refusal: &impl Coded) -> String {
-    let code = refusal.code(locale);
+pub fn for_guests(locale: Locale, refusal: &impl Explain) -> String {
+    let code = code(locale, refusal);
     let variant = format!("guest-{}", code.name);
     let is_for_guests = |key: &&str| Language::ALL.into_iter().all(|language| MESSAGES.has(language, key));
     message(locale, [&variant, code.name].into_iter().find(is_for_guests).unwrap_or("refused-other"), &code)
 }
 
 /// The words for a refusal at the desk, which can name a remedy that only staff have.
-pub fn for_staff(locale: Locale, refusal: &impl Coded) -> String {
-    let code = refusal.code(locale);
+pub fn for_staff(locale: Locale, refusal: &impl Explain) -> String {
+    let code = code(locale, refusal);
     let variant = format!("staff-{}", code.name);
     message(locale, if MESSAGES.has(Language::English, &variant) { &variant } else { code.name }, &code)
 }
 
 /// The English words for a refusal, and its hint for developers if it has one.
-pub fn for_developers(refusal: &impl Coded) -> String {
+pub fn for_developers(refusal: &impl Explain) -> String {
     let locale = Locale::DEFAULT;
-    let code = refusal.code(Locale::DEFAULT);
+    let code = code(locale, refusal);
     let text = words(locale, &code);
     let hint = format!("hint-{}", code.name);
     if MESSAGES.has(locale.language, &hint) {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use contracts::scope;
 use language::{Language, Locale};
+use syn::Item;
 use wording::{messages, permission};
 
 /// The prefixes of messages that replace or extend the message of a code.
@@ -37,6 +38,15 @@ fn product() -> String {
     code
 }
 
+/// The code and the further arguments of each `#[refusal(…)]` that has a code of its own.
+fn declared(code: &str) -> impl Iterator<Item = (&str, &str)> {
+    let attributes = code.split("#[refusal(").skip(1).map(|rest| rest.split(")]").next().unwrap());
+    attributes.filter_map(|attribute| {
+        let (before, rest) = attribute.split_once('"')?;
+        rest.split_once('"').filter(|_| !before.contains("field ="))
+    })
+}
+
 fn english(file: &str) -> String {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("locales/en").join(file)).unwrap()
 }
@@ -55,10 +65,8 @@ fn code_of(key: &str) -> &str {
 #[test]
 fn all_codes_have_a_message() {
     let code = product();
-    let calls = ["Code::new(\"", "code!(locale, \"", "code!(locale,\""]
-        .into_iter()
-        .flat_map(|call| code.split(call).skip(1));
-    let mut names: BTreeSet<&str> = calls.map(|rest| rest.split('"').next().unwrap()).collect();
+    let plain = code.split("Code::new(\"").skip(1).map(|rest| rest.split('"').next().unwrap());
+    let mut names: BTreeSet<&str> = plain.chain(declared(&code).map(|(name, _)| name)).collect();
     assert!(names.len() > 200, "only {} codes were found", names.len());
     names.retain(|name| !messages().messages().contains_key(*name));
     assert!(names.is_empty(), "no message for {names:?}");
@@ -67,9 +75,7 @@ fn all_codes_have_a_message() {
 #[test]
 fn refusals_give_the_variables_of_their_messages() {
     let code = product();
-    for rest in code.split("code!(locale,").skip(1) {
-        let (name, rest) = rest.split_once('"').unwrap().1.split_once('"').unwrap();
-        let arguments = rest.split("Self::").next().unwrap().split('}').next().unwrap();
+    for (name, arguments) in declared(&code) {
         let given: Vec<&str> = arguments.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
         for (key, variables) in messages().messages().iter().filter(|(key, _)| code_of(key) == name) {
             assert!(

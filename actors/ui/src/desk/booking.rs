@@ -312,7 +312,7 @@ impl Opened {
     }
 
     /// Returns to the booking, which shows the result, or the reason for a refusal. `section` follows its path.
-    fn show_result<R: wording::Coded + std::fmt::Debug>(
+    fn show_result<R: contracts::Explain + std::fmt::Debug>(
         &self,
         mut context: PageContext,
         result: Result<String, Failure<R>>,
@@ -331,7 +331,7 @@ impl Opened {
     }
 
     /// The same for an action that mails the guest.
-    fn show_mailed<R: wording::Coded + std::fmt::Debug>(
+    fn show_mailed<R: contracts::Explain + std::fmt::Debug>(
         &self,
         mut context: PageContext,
         result: Result<String, Failure<R>>,

@@ -12,6 +12,7 @@ mod stay;
 
 use std::time::Duration;
 
+use contracts::Explain;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     AgreedPriceUnit, BookForGuest, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails,

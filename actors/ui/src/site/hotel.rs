@@ -2,6 +2,7 @@
 //!
 //! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
+use contracts::Explain;
 use contracts::reservations::{GetOffers, Offer, Quote, Refusal};
 use contracts::search::ListPhotos;
 use domain::{Hotel, HotelId, StayDates};

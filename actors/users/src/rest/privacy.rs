@@ -8,7 +8,7 @@ use personal_data::{Erased, Export, PersonalData, Records};
 use poem_openapi::OpenApi;
 use use_cases::accounts;
 
-use super::{SEVERAL_PEOPLE, STILL_NEEDED, Tag, failed};
+use super::{Tag, failed};
 
 /// The most people whom a problem names.
 const NAMES_MAX: usize = 100;
@@ -68,7 +68,7 @@ impl PrivacyApi {
         let erased = self.personal_data.erase(&call, &records).await.map_err(failed)?;
         let erased = erased.map_err(|obstacles| {
             let reasons: Vec<_> = obstacles.iter().take(10).map(ToString::to_string).collect();
-            Problem::new(&STILL_NEEDED).detail(reasons.join(" "))
+            Problem::new(&contracts::users::problems::STILL_NEEDED).detail(reasons.join(" "))
         })?;
         // A retry finds nothing to erase.
         api_types::first_value(&self.client, &call, protocol::Slot::default(), erased).await.map(Json)
@@ -90,6 +90,9 @@ impl PrivacyApi {
             names[..names.len().min(5)].join("; "),
         );
         names.truncate(NAMES_MAX);
-        Err(Problem::new(&SEVERAL_PEOPLE).detail(detail).with("names", &names).into())
+        Err(Problem::new(&contracts::users::problems::SEVERAL_PEOPLE)
+            .detail(detail)
+            .with("names", &names)
+            .into())
     }
 }

@@ -14,6 +14,7 @@ pub mod codec;
 pub mod disclosure;
 mod personal;
 mod principal;
+mod problem;
 mod request;
 pub mod scope;
 mod slot;
@@ -22,6 +23,7 @@ mod urgency;
 
 pub use personal::{Personal, Walk};
 pub use principal::{Access, Principal, is_actor};
+pub use problem::{ProblemType, problem_types};
 pub use protocol_derive::{Personal, Request, handler};
 pub use request::{
     FixedAccess, Handle, OnRecord, Removed, ReplyMessage, Request, RequestMessage, Variant, VariantOf,

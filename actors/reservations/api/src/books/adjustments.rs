@@ -112,7 +112,7 @@ impl Api {
     ) -> Result<Csv, ApiError> {
         let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
         let file = books::adjustments(&self.0.client, &caller.call(), wanted, by.0).await;
-        let (name, bytes) = file.map_err(|failure| edge::api_error(failure, crate::problem))?;
+        let (name, bytes) = file.map_err(api_types::failed)?;
         Ok(Csv { name, bytes })
     }
 }

@@ -64,7 +64,7 @@ impl Api {
         let settings = self.0.hotel(&call, hotel).await?.accounting;
         let start = settings.fiscal_year_start(date.min(found.books.open_day));
         let opened = use_cases::books::open_year(&self.0.client, &call, hotel, start, &mut found).await;
-        opened.map_err(|failure| edge::api_error(failure, crate::problem))?;
+        opened.map_err(api_types::failed)?;
         let Balances { books, accounts, .. } = found;
         Ok(Json(TrialBalance {
             date: api_types::date(date.min(books.open_day)),

@@ -96,7 +96,7 @@ fn attachment(Download { name, media_type, body }: Download) -> Response {
 
 pub(super) fn api_error(rejected: Rejected) -> ApiError {
     match rejected {
-        Rejected::Failed(failure) => edge::api_error(failure, crate::problem),
+        Rejected::Failed(failure) => api_types::failed(failure),
         // No parameter is at fault: the hotel's settings do not fit the format.
         Rejected::Unfit(unfit @ (Unfit::Currency(_) | Unfit::Number(..))) => {
             Problem::new(&problem_types::UNPROCESSABLE).detail(unfit.words(language::Locale::DEFAULT)).into()

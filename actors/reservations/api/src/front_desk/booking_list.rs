@@ -9,7 +9,7 @@ use poem_openapi::{Enum, OpenApi};
 
 use super::staff_bookings::{DeskReservationCreate, book};
 use crate::reservation::response::ReservationResponse;
-use crate::{ReservationStatus, Shared, Tag, problem};
+use crate::{ReservationStatus, Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -127,7 +127,7 @@ impl Api {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
         let file = spreadsheets::bookings::csv(&self.0.client, &caller.call(), hotel, &filter, None).await;
-        let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
+        let (name, text) = file.map_err(api_types::failed)?;
         Ok(Csv { name, bytes: text.into() })
     }
 }

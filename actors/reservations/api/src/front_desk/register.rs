@@ -11,7 +11,7 @@ use group::{Call, Failure};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
@@ -149,7 +149,7 @@ impl Api {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let file = spreadsheets::register::csv(&self.0.client, &caller.call(), hotel, arrivals, None).await;
-        let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
+        let (name, text) = file.map_err(api_types::failed)?;
         Ok(Csv { name, bytes: text.into() })
     }
 }
@@ -165,7 +165,7 @@ impl Api {
             Err(Failure::StaleSignIn) => {
                 self.0.call(call, GetRegistrationForms { reservation: reservation.id }).await?.entries
             }
-            whole => whole.map_err(|failure| edge::api_error(failure, problem))?,
+            whole => whole.map_err(api_types::failed)?,
         };
         let missing =
             || Problem::new(&problem_types::NOT_FOUND).detail("The register has no entry for this stay.");

@@ -230,7 +230,7 @@ impl<'a> Entries<'a> {
         let stored = match added.await {
             Err(error) if is_refused => {
                 let first = hotels::first_reply(&self.shared.client, &self.caller.call(), self.hotel).await;
-                first.map_err(|failure| edge::api_error(failure, problem))?.ok_or(error)?
+                first.map_err(api_types::failed)?.ok_or(error)?
             }
             added => added?,
         };

@@ -23,7 +23,7 @@ use super::import_items::ImportItems;
 use super::summary::HotelSummaryResponse;
 use super::tax_change::{TaxChange, TaxChangePreview};
 use super::warnings::{self, HotelWarning};
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, expected_version};
 
 /// A hotel.
 #[derive(Debug, Clone, Object)]
@@ -54,7 +54,7 @@ impl From<ManagedHotel> for HotelResponse {
 pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
     match rejected {
         Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
-        Rejected::Failed(failure) => edge::api_error(failure, problem),
+        Rejected::Failed(failure) => api_types::failed(failure),
     }
 }
 

@@ -122,7 +122,7 @@ impl Api {
         let Shared { client, attempts, offers: seal, .. } = &self.0;
         let address = ClientAddress::of(http);
         let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
-        let found = found.map_err(|failure| edge::api_error(failure, problem))?;
+        let found = found.map_err(api_types::failed)?;
         // The order depends on the prices, so all offers are priced. Only those on the page are sealed.
         let page = paging.page(&self.0.cursors, limit.0, found.offers, |offer| {
             (offer.quote.room_type, offer.quote.rate_plan, offer.quote.combined.is_empty())

@@ -14,7 +14,7 @@ use use_cases::changes;
 
 use super::response::ReservationResponse;
 use super::stays::ChosenOffers;
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
@@ -153,7 +153,7 @@ impl Api {
         let address = (&self.0.visitor_limits, ClientAddress::of(request));
         match changes::change_stay(&self.0.client, &call, address, change).await {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
-            Err(failure) => Err(edge::api_error(failure, problem)),
+            Err(failure) => Err(api_types::failed(failure)),
         }
     }
 
@@ -220,7 +220,7 @@ impl Api {
             return self.previewed(&caller, self.0.preview(&call, cancel).await?).await;
         }
         let changed = self.0.client.call(&call, cancel).await;
-        let changed = changed.map_err(|failure| edge::api_error(failure, problem))?;
+        let changed = changed.map_err(api_types::failed)?;
         Ok(self.response(&caller, changed.reservation, changed.change).await)
     }
 

@@ -79,7 +79,7 @@ impl Api {
                 let hotel = self.0.call(&call, GetReservation { reservation }).await?.hotel;
                 return Err(with_enquiry_url(crate::problem(refusal).into(), hotel));
             }
-            found => found.map_err(|failure| edge::api_error(failure, crate::problem))?,
+            found => found.map_err(api_types::failed)?,
         };
         match obstacle(&found, code.is_some()) {
             Some(problem) => Err(problem.into()),

@@ -21,7 +21,7 @@ use use_cases::congestion::Channel;
 use super::bodies::{ReservationCancel, ReservationCreate, ReservationUpdate, change_guest};
 use super::folio::Folio;
 use super::response::ReservationResponse;
-use crate::{ReservationStatus, Shared, Tag, expected_version, problem};
+use crate::{ReservationStatus, Shared, Tag, expected_version};
 use reservations::documents;
 use reservations::documents::ics;
 
@@ -370,11 +370,7 @@ impl Api {
         call: &Call,
         listing: ListReservations,
     ) -> Result<group::Partial<contracts::reservations::ReservationPage>, ApiError> {
-        self.0
-            .client
-            .call_available_shards(call, listing)
-            .await
-            .map_err(|failure| edge::api_error(failure, crate::problem))
+        self.0.client.call_available_shards(call, listing).await.map_err(api_types::failed)
     }
 
     /// The problem of a failed hold, with alternatives if the offer is not available any more.
@@ -390,7 +386,7 @@ impl Api {
             )
         );
         let invites_enquiry = matches!(&failure, Failure::Refused(refusal) if refusal.invites_enquiry());
-        let mut error = edge::api_error(failure, problem);
+        let mut error = api_types::failed(failure);
         if invites_enquiry {
             error = crate::reservation::enquiries::with_enquiry_url(error, quote.hotel);
         }

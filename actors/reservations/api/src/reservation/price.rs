@@ -79,7 +79,7 @@ impl Api {
             Err(Failure::Refused(Refusal::NothingChanges)) if is_retry => {
                 return Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await));
             }
-            preview => preview.map_err(|failure| edge::api_error(failure, problem))?,
+            preview => preview.map_err(api_types::failed)?,
         };
         if dry_run.0 {
             if expect.is_some_and(|version| version != found.version) {

@@ -339,7 +339,7 @@ impl Api {
     async fn find(&self, call: &Call, named: GetChannelReservation) -> Result<Option<Reservation>, ApiError> {
         match self.0.client.call(call, named).await {
             Err(Failure::Refused(Refusal::NoSuchReservation)) => Ok(None),
-            other => other.map(Some).map_err(|failure| edge::api_error(failure, problem)),
+            other => other.map(Some).map_err(api_types::failed),
         }
     }
 

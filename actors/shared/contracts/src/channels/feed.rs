@@ -4,6 +4,7 @@ use domain::{FeedId, HotelId, RoomId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use crate::Explain;
 use crate::reservations::{FeedReading, NightSet};
 
 /// The most feeds that a hotel reads.
@@ -62,14 +63,20 @@ pub struct FeedUrl {
 }
 
 /// Why a feed was not read. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum FeedError {
+    #[refusal("feed-forbidden-address")]
     ForbiddenAddress,
+    #[refusal("feed-unreachable")]
     Unreachable,
+    #[refusal("feed-status", status = value)]
     Status(u16),
+    #[refusal("feed-too-large")]
     TooLarge,
+    #[refusal("feed-malformed")]
     Malformed,
     /// Its address was sealed with a key that the server does not have.
+    #[refusal("feed-sealed-address")]
     SealedAddress,
 }
 

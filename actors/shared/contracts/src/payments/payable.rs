@@ -4,6 +4,7 @@ use domain::{Date, HotelId, Money};
 use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
+use crate::Explain;
 use crate::invoice_address::InvoiceAddress;
 
 /// The amount that is owed for a reservation, and the details that the receipt needs.
@@ -75,36 +76,41 @@ pub fn rooms_text(rooms: u32, name: &str) -> String {
 }
 
 /// Why a reservation cannot be paid.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum NotPayable {
+    #[refusal("refused-no-such-reservation", problem = NOT_FOUND)]
     NoSuchReservation,
     /// It has expired or was cancelled.
+    #[refusal("refused-not-held")]
     NotHeld,
     /// Another payment is open.
+    #[refusal("refused-payment-open")]
     PaymentOpen,
     /// The total is 0, so it was confirmed without a payment.
+    #[refusal("refused-nothing-due")]
     NothingDue,
     /// Nothing is left to pay.
+    #[refusal("refused-already-paid")]
     Paid,
     /// The amount is not positive, or not in the reservation's currency.
-    InvalidAmount {
-        currency: domain::Currency,
-    },
+    #[refusal("refused-invalid-amount", currency, field = "amount", problem = UNPROCESSABLE)]
+    InvalidAmount { currency: domain::Currency },
     /// The amount is not chargeable in its currency, exceeds `due`, or is a part payment when `in_full` is set.
-    WrongAmount {
-        due: Money,
-        in_full: bool,
-    },
+    #[refusal(if *in_full, "refused-part-payment", amount = due, field = "amount", problem = UNPROCESSABLE)]
+    #[refusal("refused-wrong-amount", amount = due, field = "amount", problem = UNPROCESSABLE)]
+    WrongAmount { due: Money, in_full: bool },
     /// The amount is outside the bank's limits for cards: see [`domain::Currency::charge_limits`]. It can be
     /// paid at the hotel.
-    BeyondBankLimits {
-        amount: Money,
-    },
+    #[refusal("refused-beyond-bank-limits", amount, field = "amount", problem = UNPROCESSABLE)]
+    BeyondBankLimits { amount: Money },
     /// See [`domain::Hotel::cash_payments`].
+    #[refusal("refused-cash-turned-off")]
     CashTurnedOff,
     /// See [`domain::Hotel::has_method`].
+    #[refusal("refused-no-such-method")]
     NoSuchMethod,
     /// Credit cannot [move](crate::reservations::MoveCredit) to this booking.
+    #[refusal("refused-not-for-credit")]
     NotForCredit,
 }
 

@@ -5,6 +5,7 @@ use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Origin, PaymentFigures};
+use crate::Explain;
 
 /// The greatest amount that staff can enter.
 pub const CASH_AMOUNT_MAX: i64 = 1_000_000_000_000;
@@ -90,24 +91,27 @@ impl CashEntry {
 }
 
 /// Why the cash book refuses a request. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum CashRefusal {
     /// See [`domain::Hotel::cash_payments`].
+    #[refusal("refused-cash-turned-off")]
     TurnedOff,
     /// Only kinds that are [entered by hand](CashKind::BY_HAND) can be recorded or reversed.
+    #[refusal("refused-cash-not-by-hand")]
     NotByHand,
+    #[refusal("invalid-cash-amount", field = "amount")]
     Amount,
     /// A payout has no reason, or the reason is not a single line.
+    #[refusal("invalid-cash-reason", max = CASH_REASON_CHARS_MAX, field = "reason")]
     Reason,
     /// The drawer has only `balance`.
-    NotEnough {
-        balance: domain::Money,
-    },
+    #[refusal("refused-not-enough-cash", amount = balance)]
+    NotEnough { balance: domain::Money },
+    #[refusal("refused-no-such-cash-entry", problem = NOT_FOUND)]
     NoSuchEntry,
     /// A payout exceeds the `balance` of the drawer or of the tips, and staff has not confirmed that.
-    Overdraft {
-        balance: domain::Money,
-    },
+    #[refusal("refused-overdraft", amount = balance)]
+    Overdraft { balance: domain::Money },
 }
 
 impl From<CashRefusal> for super::Refusal {

@@ -8,6 +8,8 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Buyer, FolioItem, PaidBy, PostalAddress, Quote, Reservation, Routing, Status};
+use crate::Explain;
+use crate::reservations::problems;
 
 /// The most companies of a hotel.
 pub const COMPANIES_MAX: usize = 2_000;
@@ -214,82 +216,78 @@ impl Reservation {
 }
 
 /// Why a request about a company or its account is refused. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 #[rustfmt::skip] // One line for each variant.
 pub enum CompanyRefusal {
+    #[refusal("refused-no-such-company", problem = NOT_FOUND)]
     NotFound,
     /// The company given in a booking or a search does not exist.
+    #[refusal("refused-no-such-company", field = "company_id")]
     Unknown,
+    #[refusal("refused-company-inactive", field = "company_id")]
     Inactive,
+    #[refusal("refused-too-many-companies", max, field = "name")]
     TooMany { max: u32 },
     /// A promotion or another company already uses the code.
+    #[refusal("refused-company-code-taken", field = "promo_code")]
     CodeTaken,
+    #[refusal("refused-no-such-rate-plan", field = "rate_plan_ids")]
     UnknownRatePlan,
     /// The offers of one booking are for different companies.
+    #[refusal("refused-offers-of-several-companies", field = "stays")]
     MixedOffers,
     /// The reversals of invoiced charges exceed the new charges.
+    #[refusal("refused-only-reversals", problem = problems::NOT_INVOICEABLE)]
     OnlyReversals,
+    #[refusal("refused-no-such-account-entry", problem = NOT_FOUND)]
     NoSuchEntry,
+    #[refusal("refused-entry-is-no-payment", problem = CONFLICT)]
     NotAPayment,
+    #[refusal("invalid-line", max = chars_max, field = "reference")]
     PaymentReference { chars_max: u32 },
     /// The invoice is paid, cancelled, or not the company's.
+    #[refusal("refused-company-invoice-not-open", field = "invoice_ids")]
     InvoiceNotOpen,
     /// The payment has no credit, or no invoice is open.
+    #[refusal("refused-nothing-to-allocate", problem = CONFLICT)]
     NothingToAllocate,
     /// The entry is in a currency that the hotel no longer uses, or is a test entry from a bank that has been
     /// replaced.
+    #[refusal("refused-entry-closed", problem = CONFLICT)]
     EntryClosed,
+    #[refusal("refused-statement-too-long", max = rows_max, field = "to")]
     PeriodTooLong { rows_max: u32 },
     /// An invoice needs an address, but a block's organiser can be created with only a name.
+    #[refusal("refused-company-without-address", problem = problems::NOT_INVOICEABLE)]
     NoAddress,
     /// The reservation's company cannot be changed or removed while it has a valid invoice for charges of the reservation.
+    #[refusal("refused-company-has-invoice", problem = CONFLICT)]
     HasInvoice,
     /// A payment lists too many invoices, or a refund needs credit from too many payments.
+    #[refusal("refused-too-many-allocations", max)]
     TooManyAllocations { max: u32 },
+    #[refusal("refused-refund-exceeds-credit", field = "amount")]
     RefundExceedsCredit,
+    #[refusal("refused-refund-names-invoices", field = "invoice_ids")]
     RefundNamesInvoices,
     /// The value date is in the future, or too long ago.
+    #[refusal("invalid-value-date", max = years_max, field = "value_date")]
     ValueDate { years_max: u32 },
     /// See [`RecordCompanyPayment::refuses_excess`](super::RecordCompanyPayment::refuses_excess).
+    #[refusal("refused-company-payment-excess", field = "amount")]
     Excess,
     /// A write-off is not positive, or exceeds the open amount of its item.
+    #[refusal("refused-company-write-off-amount", field = "amount")]
     WriteOffAmount,
     /// Credit is only written off as rounding.
+    #[refusal("refused-company-write-off-of-credit", field = "kind")]
     WriteOffOfCredit,
     /// A settlement names no booking, too many, or one without an open item.
+    #[refusal("refused-nothing-to-settle", max, field = "reservation_ids")]
     NothingToSettle { max: u32 },
     /// The credit is needed for charges that are due, and have not been billed.
+    #[refusal("refused-credit-covers-charges", problem = problems::NOT_INVOICEABLE)]
     CreditCoversCharges,
-}
-
-impl CompanyRefusal {
-    /// The JSON pointer of the field that causes it, without the first slash.
-    pub const fn field(self) -> Option<&'static str> {
-        Some(match self {
-            Self::Unknown | Self::Inactive => "company_id",
-            Self::TooMany { .. } => "name",
-            Self::CodeTaken => "promo_code",
-            Self::UnknownRatePlan => "rate_plan_ids",
-            Self::MixedOffers => "stays",
-            Self::PaymentReference { .. } => "reference",
-            Self::InvoiceNotOpen | Self::RefundNamesInvoices => "invoice_ids",
-            Self::RefundExceedsCredit | Self::Excess | Self::WriteOffAmount => "amount",
-            Self::ValueDate { .. } => "value_date",
-            Self::WriteOffOfCredit => "kind",
-            Self::NothingToSettle { .. } => "reservation_ids",
-            Self::PeriodTooLong { .. } => "to",
-            Self::NotFound
-            | Self::OnlyReversals
-            | Self::CreditCoversCharges
-            | Self::NoAddress
-            | Self::HasInvoice
-            | Self::TooManyAllocations { .. }
-            | Self::NoSuchEntry
-            | Self::NotAPayment
-            | Self::NothingToAllocate
-            | Self::EntryClosed => return None,
-        })
-    }
 }
 
 impl From<CompanyRefusal> for super::Refusal {

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{CHILD_AGE_MAX, ROOMS_MAX, Refusal, VisitorAddress};
 use crate::privacy::{AddressHash, COLLECTORS};
-use crate::{NAME_CHARS_MAX, scope};
+use crate::reservations::problems;
+use crate::{Explain, NAME_CHARS_MAX, scope};
 
 /// The most enquiries that a hotel keeps.
 pub const ENQUIRIES_MAX: usize = 200;
@@ -148,12 +149,15 @@ pub struct EraseEnquiry {
 }
 
 /// Why a request about an enquiry is refused. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum EnquiryRefusal {
     /// It was answered or dismissed, or has expired.
+    #[refusal("refused-no-such-enquiry", problem = NOT_FOUND)]
     NoSuchEnquiry,
+    #[refusal(value, field = "check_out")]
     Stay(StayError),
     /// The hotel has too many from this mailbox, address or network.
+    #[refusal("refused-too-many-enquiries", problem = problems::TOO_MANY_ENQUIRIES)]
     TooMany,
 }
 

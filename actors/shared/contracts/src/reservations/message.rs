@@ -5,6 +5,7 @@ use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
+use crate::Explain;
 
 /// The longest subject of a message, in characters.
 pub const SUBJECT_CHARS_MAX: usize = 150;
@@ -97,14 +98,19 @@ impl MessageStatus {
 }
 
 /// Why a message is not sent.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum MessageRefusal {
+    #[refusal("invalid-message-address", field = "email")]
     NoAddress,
     /// It has neither a text nor an invoice.
+    #[refusal("invalid-message-empty", field = "text")]
     Empty,
+    #[refusal("invalid-message-length", field = "text")]
     TooLong,
+    #[refusal("refused-too-many-messages", max = MESSAGES_MAX, field = "text")]
     TooMany,
     /// The hotel has no text on keys for the guest's language.
+    #[refusal("refused-no-keys-text")]
     NoKeysText,
 }
 

@@ -8,6 +8,7 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{ExtraChoice, PaymentSchedule, Policy, Reservation, RoomChoice};
+use crate::Explain;
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -26,14 +27,18 @@ impl std::fmt::Display for LocalTime {
 }
 
 /// A restriction of the calendar that a stay does not meet.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 #[rustfmt::skip] // One line for each variant.
 pub enum Restriction {
+    #[refusal("refused-arrival", date = day)]
     ClosedToArrival { day: Date },
+    #[refusal("refused-departure", date = day)]
     ClosedToDeparture { day: Date },
     /// The minimum stay of guests who arrive on `day`.
+    #[refusal("refused-min-stay", date = day, nights, pub min_stay = nights)]
     MinStay { day: Date, nights: u8 },
     /// The maximum stay of guests who arrive on `day`.
+    #[refusal("refused-max-stay", date = day, nights, pub max_stay = nights)]
     MaxStay { day: Date, nights: u8 },
 }
 

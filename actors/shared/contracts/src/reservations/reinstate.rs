@@ -5,6 +5,7 @@ use protocol::{Personal, Request};
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, TimelineEvent};
+use crate::Explain;
 
 /// How often one reservation can be reinstated, so that its row does not grow without bound.
 pub const REINSTATEMENTS_MAX: u32 = 10;
@@ -48,17 +49,22 @@ pub struct CancelledRoom {
 }
 
 /// Why a cancelled reservation cannot be reinstated.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum NotReinstatable {
     /// It was a hold, or a test booking that was discarded.
+    #[refusal("refused-reinstate-unconfirmed")]
     NotConfirmed,
     /// Its portal, or the hotel's former system, has cancelled it.
+    #[refusal("refused-reinstate-elsewhere")]
     CancelledElsewhere,
     /// Its check-out time has passed.
+    #[refusal("refused-reinstate-stay-over")]
     StayOver,
     /// The hotel has changed its currency since.
+    #[refusal("refused-reinstate-currency")]
     OtherCurrency,
     /// See [`REINSTATEMENTS_MAX`].
+    #[refusal("refused-reinstate-too-often", max = REINSTATEMENTS_MAX)]
     TooOften,
 }
 

@@ -8,6 +8,7 @@ use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::DESCRIPTION_CHARS_MAX;
+use crate::Explain;
 use crate::payments::HotelMethod;
 
 /// The most lines of a sale.
@@ -109,15 +110,16 @@ pub struct NewSaleLine {
 }
 
 /// Why a request about a sale is refused. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum SaleRefusal {
+    #[refusal("refused-no-such-sale", problem = NOT_FOUND)]
     NoSuchSale,
     /// It has no lines, or more than [`SALE_LINES_MAX`].
+    #[refusal("invalid-sale-lines", max = SALE_LINES_MAX, field = "lines")]
     LineCount,
     /// A line is not as [`NewSaleLine`] describes it, or is free of charge. The first has the number 1.
-    Line {
-        number: u32,
-    },
+    #[refusal("invalid-sale-line", number, field = "lines")]
+    Line { number: u32 },
 }
 
 impl From<SaleRefusal> for super::Refusal {

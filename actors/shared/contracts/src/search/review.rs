@@ -9,6 +9,8 @@ use input::{Input, Int, Lines, Text};
 use protocol::{Access, Personal, Request, Route, Timestamp, Urgency};
 use serde::{Deserialize, Serialize};
 
+use crate::Explain;
+
 /// The number of published reviews from which on they determine the rating of a hotel.
 pub const RATED_FROM: u32 = 3;
 
@@ -66,27 +68,20 @@ impl ReviewText {
 }
 
 /// Why a review, its answer or its rejection is invalid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
 pub enum InvalidReview {
+    #[refusal("invalid-review-rating", field = "score")]
     Rating { max: u8 },
+    #[refusal("invalid-review-author", max = chars_max, field = "author")]
     Author { chars_max: u32 },
+    #[refusal("invalid-review-too-long", max = chars_max, field = "title")]
     Title { chars_max: u32 },
+    #[refusal("invalid-review-too-long", max = chars_max, field = "text")]
     Text { chars_max: u32 },
+    #[refusal("invalid-review-reply", max = chars_max, field = "text")]
     Answer { chars_max: u32 },
+    #[refusal("invalid-review-reply", max = chars_max, field = "reason")]
     Reason { chars_max: u32 },
-}
-
-impl InvalidReview {
-    /// The name of the field in requests.
-    pub const fn field(self) -> &'static str {
-        match self {
-            Self::Rating { .. } => "score",
-            Self::Author { .. } => "author",
-            Self::Title { .. } => "title",
-            Self::Text { .. } | Self::Answer { .. } => "text",
-            Self::Reason { .. } => "reason",
-        }
-    }
 }
 
 /// A review.

@@ -121,3 +121,9 @@ fn is_common(password: &str) -> bool {
         .any(|common| common.eq_ignore_ascii_case(&password) || common.eq_ignore_ascii_case(stem))
         || (!stem.is_empty() && ROWS.into_iter().any(follows))
 }
+
+impl crate::Explain for InvalidField {
+    fn explain(&self) -> crate::Explanation {
+        crate::Explanation::from(input::Code::from(*self)).field(Self::field(*self))
+    }
+}

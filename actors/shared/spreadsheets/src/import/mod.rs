@@ -14,6 +14,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use contracts::Explain;
 use contracts::reservations::{
     Company, ExternalReservation, GetHotelTime, InvalidField, ListCompanies, ListRooms, PreviewRecording,
     RECORDED_MAX, RecordOutcome, RecordReservations, Refusal, Room,
