@@ -14,19 +14,19 @@ mod void;
 
 use std::sync::Arc;
 
-use api_types::{Body, failed, scope};
+use api_types::{Body, PathId, Scoped, failed, scope};
 use contracts::payment_input::RefundTerms;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
     ListReservationPayments, PaymentCursor, PaymentPage, RequestRefund, RetryRefund, SettleRefund,
 };
-use domain::{PaymentId, ReservationId};
+use domain::{PaymentId, RefundId, ReservationId};
 use edge::{
-    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
+    ApiError, Caller, Created, Cursor, Cursors, Expected, Json, Limit, Page, Prefer, PreferenceApplied,
     SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials};
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Header, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 use use_cases::payments::{RefundChoice, RefundFailure, StartFailure, pay_at_hotel, pay_by_card};
@@ -232,11 +232,9 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let payment =
-            self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
+        let payment = self.call(&caller.call(), GetPayment { payment }).await?;
         let payment = self.once_applied(&caller.call(), payment).await;
         Ok(WithETag::new(payment.version, payment.into()))
     }
@@ -251,12 +249,10 @@ impl Api {
     async fn cancel(
         &self,
         #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let request = CancelPayment { payment: api_types::id_in_path(&payment_id)?, expect };
+        let request = CancelPayment { payment, expect };
         let payment = flow::cancel_and_wait(&self.client, &caller.call(), request).await.map_err(failed)?;
         let payment = self.once_applied(&caller.call(), payment).await;
         Ok(WithETag::new(payment.version, payment.into()))
@@ -270,14 +266,11 @@ impl Api {
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(scope = "RequestRefund::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         new: Body<RefundCreate>,
     ) -> Result<Created<Refund>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let RefundCreate { amount, terms, line_numbers } = new.0;
         let RefundTerms { reason, beyond_credit, payment_method, allow_overdraft } = terms;
@@ -302,17 +295,14 @@ impl Api {
     )]
     async fn retry_refund(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(scope = "RetryRefund::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         /// The refund that failed
-        refund_id: Path<String>,
+        #[oai(name = "refund_id")]
+        PathId(refund): PathId<RefundId>,
     ) -> Result<Created<Refund>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        let request =
-            RetryRefund { payment, refund: api_types::id_in_path(&refund_id)?, expect, checked: None };
+        let request = RetryRefund { payment, refund, expect, checked: None };
         let call = caller.call();
         let id = use_cases::payments::retry_refund(&self.client, &call, request).await.map_err(not_made)?;
         let (paid, refund) = flow::refund_settled(&self.client, &call, payment, id).await.map_err(failed)?;
@@ -330,19 +320,17 @@ impl Api {
     )]
     async fn settle_refund(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(scope = "SettleRefund::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         /// The refund that failed
-        refund_id: Path<String>,
+        #[oai(name = "refund_id")]
+        PathId(refund): PathId<RefundId>,
         settlement: Body<RefundSettle>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let request = SettleRefund {
             payment,
-            refund: api_types::id_in_path(&refund_id)?,
+            refund,
             method: self.hotel_method(&caller.call(), payment, settlement.0.payment_method).await?,
             note: settlement.0.note,
             expect,
@@ -363,13 +351,10 @@ impl Api {
     async fn decide_dispute(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         decision: Body<DisputeDecision>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let is_won = decision.0.outcome == DisputeOutcome::Won;
         // Checked first, so that nobody is asked to sign in again for a request that cannot succeed.

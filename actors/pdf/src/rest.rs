@@ -6,11 +6,11 @@ use contracts::pdf::{
     Summary,
 };
 use edge::{
-    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, SignedIn, WithETag,
+    ApiError, Cursor, Cursors, Expected, Instant, Json, Limit, NoContent, Page, Problem, SignedIn, WithETag,
     problem_types,
 };
 use input::{Input, Map, Secret, Text, Value};
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 
@@ -138,13 +138,12 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expected_version): Expected<u64>,
         /// The template's name: lower-case letters, digits, `-` and `_`
         #[oai(validator(max_length = 64))]
         name: Path<String>,
         template: Body<TemplateCreate>,
     ) -> Result<WithETag<Template>, ApiError> {
-        let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let source = template.0.source;
         self.call(&caller, CheckTemplate { name: name.0.clone(), source: source.clone() }).await?;
         let request = PutTemplate { name: name.0, source: source.clone(), expected_version };
@@ -159,12 +158,11 @@ impl Api {
     async fn delete(
         &self,
         #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expected_version): Expected<u64>,
         /// The template's name
         #[oai(validator(max_length = 64))]
         name: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let expected_version = edge::expected_version(if_match.0.as_ref())?;
         self.call(&caller, DeleteTemplate { name: name.0, expected_version }).await?;
         Ok(NoContent)
     }

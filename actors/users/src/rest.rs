@@ -15,14 +15,14 @@ use contracts::users::{
     ResendVerification, UpdateProfile, VerifyEmail, problems,
 };
 use edge::{
-    ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, NoContent, Page, Problem,
+    ApiError, ClientAddress, CreatedUnversioned, Cursors, Expected, Json, Limit, NoContent, Page, Problem,
     SignedIn, Unchecked, WithETag,
 };
 use group::{Client, Credentials, Failure};
 use input::Faults;
 use personal_data::PersonalData;
 use poem::Request;
-use poem_openapi::param::{Header, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{OpenApi, Tags};
 use protocol::Timestamp;
 use use_cases::accounts::{AccountError, Accounts, call_anonymously};
@@ -181,12 +181,12 @@ impl Api {
     async fn update(
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
         change: Unchecked<Update<UserUpdate>, true>,
     ) -> Result<WithETag<User>, ApiError> {
         let UserUpdate { name, language } = api_types::changes(&change)?;
         let (name, language) = (change.sent("name", name), change.sent("language", language));
-        let (call, expected_version) = (caller.call(), edge::expected_version(if_match.0.as_ref())?);
+        let (call, expected_version) = (caller.call(), expect);
         let account = if name.is_some() || language.is_some() {
             let request = UpdateProfile { name, expected_version, language };
             self.client.call(&call, request).await.map_err(failed)?
@@ -204,11 +204,10 @@ impl Api {
         &self,
         request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expected_version): Expected<u64>,
         change: Body<EmailChange>,
     ) -> Result<WithETag<User>, ApiError> {
         let EmailChange { email, password } = change.0;
-        let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let account = self.account(&caller.call(), expected_version).await?;
         let accounts = self.accounts(request, &caller).await?;
         let changed = accounts.change_email(&account, password, email, expected_version).await;
@@ -223,11 +222,11 @@ impl Api {
         &self,
         request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
         change: Body<PasswordChange>,
     ) -> Result<WithETag<User>, ApiError> {
         let PasswordChange { password, new_password } = change.0;
-        let account = self.account(&caller.call(), edge::expected_version(if_match.0.as_ref())?).await?;
+        let account = self.account(&caller.call(), expect).await?;
         let mut faults = Faults::default();
         NewPassword::check_for(&account.email, "new_password", &new_password, &mut faults);
         faults.or(()).map_err(invalid)?;
@@ -246,10 +245,9 @@ impl Api {
         &self,
         request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expected_version): Expected<u64>,
         closure: Body<UserClose>,
     ) -> Result<NoContent, ApiError> {
-        let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let account = self.account(&caller.call(), expected_version).await?;
         let accounts = self.accounts(request, &caller).await?;
         accounts.close(&account, closure.0.password, expected_version).await.map_err(account_failed)?;

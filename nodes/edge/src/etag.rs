@@ -4,6 +4,9 @@ use std::fmt;
 use std::hash::{BuildHasher, Hasher};
 use std::str::FromStr;
 
+use poem::{Request, RequestBody};
+use poem_openapi::ExtractParamOptions;
+use poem_openapi::param::Header;
 use poem_openapi::registry::MetaSchema;
 
 use crate::error::ApiError;
@@ -70,8 +73,28 @@ impl fmt::Display for ETag {
     }
 }
 
-/// `If-Match`. As an argument: `#[oai(name = "If-Match")] if_match: Header<Option<edge::IfMatch>>`. Put its
-/// [`expected_version`] into the command: the state machine compares versions.
+/// The version in `If-Match`: `#[oai(name = "If-Match")] Expected(expect): Expected`. Put it into the command: the state machine
+/// compares versions. `None` without the header, or with `*`.
+#[derive(Debug, Clone, Copy)]
+pub struct Expected<V = u32>(pub Option<V>);
+
+impl<'a, V: TryFrom<u64>> poem_openapi::ApiExtractor<'a> for Expected<V> {
+    crate::parameter!(Header, Option<IfMatch>, <IfMatch as poem_openapi::types::Type>::schema_ref());
+
+    async fn from_request(
+        request: &'a Request,
+        body: &mut RequestBody,
+        options: ExtractParamOptions<Option<IfMatch>>,
+    ) -> poem::Result<Self> {
+        let header =
+            <Header<Option<IfMatch>> as poem_openapi::ApiExtractor>::from_request(request, body, options)
+                .await?;
+        let version = expected_version(header.0.as_ref())?.map(V::try_from).transpose();
+        Ok(Self(version.map_err(|_| ApiError::precondition_failed())?))
+    }
+}
+
+/// The value of `If-Match`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct IfMatch(String);
 

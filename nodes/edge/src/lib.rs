@@ -6,9 +6,10 @@
 //! impl Api {
 //!     /// One reservation
 //!     #[oai(path = "/reservations/:reservation_id", method = "get", operation_id = "getReservation")]
-//!     async fn get(&self, caller: edge::Caller, /// The reservation's id
-//!         reservation_id: Path<String>) -> Result<edge::WithETag<Reservation>, edge::ApiError> {
-//!         let found = self.client.call(&caller.call(), GetReservation { id: parse(&reservation_id)? }).await;
+//!     async fn get(&self, caller: edge::Caller,
+//!         #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+//!     ) -> Result<edge::WithETag<Reservation>, edge::ApiError> {
+//!         let found = self.client.call(&caller.call(), GetReservation { reservation }).await;
 //!         let found = found.map_err(|failure| edge::api_error(failure, problem))?;
 //!         Ok(edge::WithETag::new(found.version, found.into()))
 //!     }
@@ -66,7 +67,7 @@ pub use client_address::{ClientAddress, HashedAddress};
 pub use cursor::{Cursor, Cursors, Limit, ListCursors, Page};
 pub use deprecation::Deprecation;
 pub use error::{ApiError, api_error};
-pub use etag::{ETag, IfMatch, expected_version};
+pub use etag::{ETag, Expected, IfMatch, expected_version};
 pub use form::{Form, FormError, Parameters};
 pub use instant::{Date, Instant};
 pub use json::parse_json;

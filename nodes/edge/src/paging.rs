@@ -5,9 +5,9 @@ use std::collections::HashMap;
 
 use poem::{Request, RequestBody};
 use poem_openapi::param::Query;
-use poem_openapi::registry::{MetaParamIn, MetaSchema, MetaSchemaRef};
+use poem_openapi::registry::{MetaSchema, MetaSchemaRef};
 use poem_openapi::types::{ParseError, ParseFromParameter, ParseResult, Type};
-use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
+use poem_openapi::{ApiExtractor, ExtractParamOptions};
 use protocol::codec;
 use serde::Serialize;
 
@@ -74,17 +74,7 @@ fn unique_keys<K: Serialize>(keys: impl Iterator<Item = K>) -> Vec<u128> {
 }
 
 impl<'a> ApiExtractor<'a> for Paging {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::Parameter];
-    type ParamType = Option<Cursor>;
-    type ParamRawType = ();
-
-    fn param_in() -> Option<MetaParamIn> {
-        Some(MetaParamIn::Query)
-    }
-
-    fn param_schema_ref() -> Option<MetaSchemaRef> {
-        Some(Cursor::schema_ref())
-    }
+    crate::parameter!(Query, Option<Cursor>, Cursor::schema_ref());
 
     async fn from_request(
         request: &'a Request,

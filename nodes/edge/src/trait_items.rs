@@ -31,3 +31,23 @@ macro_rules! request_body {
         }
     };
 }
+
+/// In `impl ApiExtractor`, for a parameter in this place, which is read as this type and documented by this schema.
+#[macro_export]
+macro_rules! parameter {
+    ($place:ident, $Read:ty, $schema:expr) => {
+        const TYPES: &'static [::poem_openapi::ApiExtractorType] =
+            &[::poem_openapi::ApiExtractorType::Parameter];
+        const PARAM_IS_REQUIRED: bool = <$Read as ::poem_openapi::types::Type>::IS_REQUIRED;
+        type ParamType = $Read;
+        type ParamRawType = ();
+
+        fn param_in() -> Option<::poem_openapi::registry::MetaParamIn> {
+            Some(::poem_openapi::registry::MetaParamIn::$place)
+        }
+
+        fn param_schema_ref() -> Option<::poem_openapi::registry::MetaSchemaRef> {
+            Some($schema)
+        }
+    };
+}

@@ -1,9 +1,10 @@
 //! The OAuth clients of one hotel, for its managers.
 
-use api_types::{Body, hotel_in_path, id_in_path, scope};
+use api_types::{Body, PathId, Scoped, hotel_in_path, scope};
 use contracts::auth::{
     CLIENT_NAME_CHARS_MAX, ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients,
 };
+use domain::HotelId;
 use edge::{ApiError, Cursors, Json, NoContent, OptionalLimit, Page, Paging, Secret, SignedIn};
 use group::Client;
 use input::{Code, Faults, Input, Text};
@@ -47,12 +48,11 @@ impl HotelClients {
     async fn create(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<HotelClientCreate>,
     ) -> Result<Secret<MadeClient>, ApiError> {
         let call = caller.call();
-        let hotel = hotel_in_path(&self.client, &call, &hotel_id).await?;
+        let hotel = hotel_in_path(&self.client, &call, hotel).await?;
         let scopes = new.0.scope.split_ascii_whitespace().map(str::to_owned).collect();
         let new = NewHotelClient { name: new.0.name, scopes };
         let created = use_cases::clients::create(&self.client, &call, hotel, new).await;
@@ -71,14 +71,12 @@ impl HotelClients {
     #[oai(path = "/hotels/:hotel_id/clients", method = "get", operation_id = "listHotelClients")]
     async fn list(
         &self,
-        #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListHotelClients::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ClientBody>>, ApiError> {
-        let found =
-            self.client.call(&caller.call(), ListHotelClients { hotel: id_in_path(&hotel_id)? }).await;
+        let found = self.client.call(&caller.call(), ListHotelClients { hotel }).await;
         let found = found.map_err(|failure| edge::api_error(failure, problem))?;
         Ok(Json(
             paging.page(&self.cursors, limit.0, found, |client| client.id.clone())?.map(ClientBody::from),
@@ -96,13 +94,11 @@ impl HotelClients {
     async fn take_over(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The client's id
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let request =
-            contracts::auth::TakeOverHotelClient { hotel: id_in_path(&hotel_id)?, client_id: client_id.0 };
+        let request = contracts::auth::TakeOverHotelClient { hotel, client_id: client_id.0 };
         let taken = self.client.call(&caller.call(), request).await;
         taken.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
     }
@@ -117,13 +113,12 @@ impl HotelClients {
     )]
     async fn revoke(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "RevokeHotelClient::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The client's id
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let request = RevokeHotelClient { hotel: id_in_path(&hotel_id)?, client_id: client_id.0 };
+        let request = RevokeHotelClient { hotel, client_id: client_id.0 };
         let revoked = self.client.call(&caller.call(), request).await;
         revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
     }

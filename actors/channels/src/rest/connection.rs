@@ -3,17 +3,17 @@
 mod mapping;
 mod status;
 
-use api_types::{Body, Update, expected_version, id_in_path, scope};
+use api_types::{Body, PathId, Scoped, Update};
 use contracts::channels::{
     CloseConnection, CompareConnection, Connection, Disconnect, GetConnection, GetWebhookSerial,
     PokeConnection, Refusal, ReplaceWebhookKey, UpdateConnection,
 };
 use contracts::reservations::{self, GetManagedHotel};
 use domain::{Hotel, HotelId};
-use edge::{ApiError, Caller, IfMatch, Json, NoContent, SignedIn, Unchecked, WithETag, problem_types};
+use edge::{ApiError, Caller, Expected, Json, NoContent, SignedIn, Unchecked, WithETag, problem_types};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::Query;
 use use_cases::connection::{self, ChannelConnectionCreate, suggestions};
 
 use self::mapping::{ChannelPreview, ConnectionSettings, check_ids};
@@ -39,18 +39,16 @@ impl Api {
     )]
     async fn set(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         access: Body<ChannelConnectionCreate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let access = access.0;
         let call = caller.call();
         let client = &self.shared.client;
-        let expect = expected_version(if_match.0.as_ref())?;
         // A token for all hotels also admits an id that none has.
-        let hotel = self.hotel(&call, id_in_path(&hotel_id)?).await?.id;
+        let hotel = self.hotel(&call, hotel).await?.id;
         if let Some(expected) = expect {
             match client.call(&call, GetConnection { hotel, waits: false }).await {
                 Ok(stored) if stored.version == expected => {}
@@ -74,11 +72,10 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let request = GetConnection { hotel: id_in_path(&hotel_id)?, waits: false };
+        let request = GetConnection { hotel, waits: false };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
     }
 
@@ -93,15 +90,13 @@ impl Api {
     )]
     async fn update(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "UpdateConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         change: Unchecked<Update<ConnectionSettings>, true>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let call = caller.call();
-        let mut expect = expected_version(if_match.0.as_ref())?;
+        let mut expect = expect;
         let mut new = <ConnectionSettings as input::Input>::blank();
         // The changes are merged with the mapping as read here, so no other change may happen in between.
         if change.0["mapping"].is_object() {
@@ -135,13 +130,11 @@ impl Api {
     )]
     async fn close(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "CloseConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let request =
-            CloseConnection { hotel: id_in_path(&hotel_id)?, expect: expected_version(if_match.0.as_ref())? };
+        let request = CloseConnection { hotel, expect };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
     }
 
@@ -155,13 +148,11 @@ impl Api {
     )]
     async fn replace_webhook_key(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ReplaceWebhookKey::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let request = ReplaceWebhookKey { hotel: id_in_path(&hotel_id)?, expect };
+        let request = ReplaceWebhookKey { hotel, expect };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
     }
 
@@ -175,13 +166,11 @@ impl Api {
     )]
     async fn remove(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "Disconnect::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        let request =
-            Disconnect { hotel: id_in_path(&hotel_id)?, expect: expected_version(if_match.0.as_ref())? };
+        let request = Disconnect { hotel, expect };
         self.shared.call(&caller.call(), request).await?;
         Ok(NoContent)
     }
@@ -197,13 +186,11 @@ impl Api {
     )]
     async fn preview(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night; today by default. The preview stays within the nights that are sent.
         from: Query<Option<edge::Date>>,
     ) -> Result<Json<ChannelPreview>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let call = caller.call();
         let stored = self.shared.call(&call, GetConnection { hotel, waits: false }).await?;
         let hotel = self.hotel(&call, hotel).await?;
@@ -230,11 +217,10 @@ impl Api {
     )]
     async fn compare(
         &self,
-        #[oai(scope = "scope::CONNECTIONS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "CompareConnection::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        self.shared.call(&caller.call(), CompareConnection { hotel: id_in_path(&hotel_id)? }).await?;
+        self.shared.call(&caller.call(), CompareConnection { hotel }).await?;
         Ok(NoContent)
     }
 
@@ -246,14 +232,12 @@ impl Api {
     async fn webhook(
         &self,
         caller: Caller,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The secret in the address of the webhook
         #[oai(default, validator(max_length = 64))]
         key: Query<String>,
         _body: Vec<u8>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let unknown = || ApiError::not_found("There is no webhook at this address.");
         let serial = connection::webhook_serial(&self.shared.webhooks, hotel, &key.0).ok_or_else(unknown)?;
         let token = self.shared.credentials.service_token("channels", None).await;

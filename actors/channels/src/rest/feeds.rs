@@ -1,9 +1,10 @@
 //! Operations on the calendar feeds of portals.
 
-use api_types::{Body, failed, scope};
+use api_types::{Body, Id, PathId, Scoped, failed, scope};
 use contracts::channels::{Feed, RefreshFeed, Refusal, RemoveFeed};
+use domain::{FeedId, HotelId, RoomId};
 use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 use use_cases::feeds::{self, NewFeed};
@@ -19,9 +20,9 @@ pub(super) struct Api {
 #[oai(skip_serializing_if_is_none)]
 struct CalendarFeed {
     /// `fed_…`
-    id: String,
+    id: Id<FeedId>,
     /// The room.
-    room_id: String,
+    room_id: Id<RoomId>,
     /// The name of the portal.
     channel: String,
     /// The address of the feed.
@@ -46,8 +47,8 @@ impl Api {
     fn response(&self, (feed, path): (Feed, String)) -> CalendarFeed {
         let now = Timestamp::wall_clock();
         CalendarFeed {
-            id: feed.id.to_string(),
-            room_id: feed.room.to_string(),
+            id: Id(feed.id),
+            room_id: Id(feed.room),
             url: self.shared.secrets.open::<String>(&feed.url.sealed, now).unwrap_or_default(),
             calendar_url: format!("{}{path}", self.shared.public_url),
             stale: now >= feed.stale_at(),
@@ -70,13 +71,11 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
         let call = caller.call();
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let listed = feeds::list(&self.shared.client, &call, hotel).await.map_err(failed)?;
         let page = paging.page(&self.shared.cursors, limit.0, listed, |(feed, _)| feed.id)?;
         Ok(Json(page.map(|listed| self.response(listed))))
@@ -90,16 +89,14 @@ impl Api {
     async fn add(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<NewFeed>,
     ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let new = new.0;
         let Dependencies { client, secrets, rule, .. } = &self.shared;
         let feed = self
             .response(feeds::add(client, &caller.call(), secrets, *rule, hotel, new).await.map_err(failed)?);
-        Ok(CreatedUnversioned { location: format!("/v1/hotels/{hotel}/feeds/{}", feed.id), value: feed })
+        Ok(CreatedUnversioned { location: format!("/v1/hotels/{hotel}/feeds/{}", feed.id.0), value: feed })
     }
 
     /// Get a portal's calendar feed
@@ -109,13 +106,9 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "feed_id")] PathId(id): PathId<FeedId>,
     ) -> Result<Json<CalendarFeed>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let id: domain::FeedId = api_types::id_in_path(&feed_id)?;
         let listed = feeds::list(&self.shared.client, &caller.call(), hotel).await.map_err(failed)?;
         let found = listed.into_iter().find(|(feed, _)| feed.id == id);
         Ok(Json(self.response(found.ok_or_else(|| problem(Refusal::NoSuchFeed))?)))
@@ -127,14 +120,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/feeds/:feed_id", method = "delete", operation_id = "deleteCalendarFeed")]
     async fn remove(
         &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
+        #[oai(scope = "RemoveFeed::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let feed = api_types::id_in_path(&feed_id)?;
         self.shared.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
         Ok(NoContent)
     }
@@ -149,14 +138,10 @@ impl Api {
     )]
     async fn refresh(
         &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
+        #[oai(scope = "RefreshFeed::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let feed = api_types::id_in_path(&feed_id)?;
         self.shared.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
         Ok(NoContent)
     }

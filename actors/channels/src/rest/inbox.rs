@@ -1,15 +1,15 @@
 //! The inbox, for staff. Messages are delivered through the API of `reservations`, whose response is a reservation.
 
 use api_types::channel_message::{ChannelMessage, ChannelMessageStatus};
-use api_types::{Body, OptionalBody, scope};
+use api_types::{Body, OptionalBody, PathId, Scoped, scope};
 use contracts::channels::{
     ChannelAmounts, ExchangeRate, GetMessage, ListMessages, Resolution, ResolveMessage, Side,
 };
-use domain::{Money, ReservationId, RoomTypeId};
+use domain::{ChannelMessageId, HotelId, Money, ReservationId, RoomTypeId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
 use input::{Code, Faults, Input, Secret};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use super::Tag;
 
@@ -74,15 +74,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/channel-messages", method = "get", operation_id = "listChannelMessages")]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListMessages::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only those with this status
         status: Parameter<Option<ChannelMessageStatus>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ChannelMessage>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let status = status.0.map(Into::into);
         let cursors = self.shared.cursors.of(&caller);
         let list = ("listChannelMessages", hotel, status);
@@ -111,10 +109,8 @@ impl Api {
     async fn resolve(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The message
-        message_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
         body: Body<ChannelMessageResolve>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let reservation = body.0.reservation_id.unwrap_or_else(ReservationId::blank);
@@ -125,7 +121,7 @@ impl Api {
             ChannelMessageAction::SameBooking => Resolution::Pair { reservation, is_same: true },
             ChannelMessageAction::OtherBooking => Resolution::Pair { reservation, is_same: false },
         };
-        self.answer(&caller, &hotel_id, &message_id, resolution).await
+        self.answer(&caller, hotel, message, resolution).await
     }
 
     /// Map the room of a message
@@ -139,14 +135,12 @@ impl Api {
     async fn map_room(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The message
-        message_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
         body: Body<ChannelMessageRoom>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution = Resolution::MapRoom { room: body.0.room_code, room_type: body.0.room_type_id };
-        self.answer(&caller, &hotel_id, &message_id, resolution).await
+        self.answer(&caller, hotel, message, resolution).await
     }
 
     /// Set the rate of exchange of a message
@@ -160,15 +154,13 @@ impl Api {
     async fn set_rate(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The message
-        message_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
         body: Body<ChannelMessageRate>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution =
             Resolution::SetRate(ExchangeRate { from: body.0.channel_price, to: body.0.hotel_price });
-        self.answer(&caller, &hotel_id, &message_id, resolution).await
+        self.answer(&caller, hotel, message, resolution).await
     }
 
     /// Accept a message with doubts
@@ -183,14 +175,12 @@ impl Api {
     async fn accept(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The message
-        message_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
         body: OptionalBody<ChannelAmounts>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution = Resolution::Accept(Box::new(body.0));
-        self.answer(&caller, &hotel_id, &message_id, resolution).await
+        self.answer(&caller, hotel, message, resolution).await
     }
 }
 
@@ -198,12 +188,10 @@ impl Api {
     async fn answer(
         &self,
         caller: &SignedIn,
-        hotel: &str,
-        message: &str,
+        hotel: HotelId,
+        message: ChannelMessageId,
         resolution: Resolution,
     ) -> Result<Json<ChannelMessage>, ApiError> {
-        let hotel = api_types::id_in_path(hotel)?;
-        let message = api_types::id_in_path(message)?;
         let call = caller.call();
         self.shared.call(&call, ResolveMessage { hotel, message, resolution }).await?;
         Ok(Json(self.shared.call(&call, GetMessage { hotel, message, waits: true }).await?.into()))

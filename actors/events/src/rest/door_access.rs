@@ -1,10 +1,11 @@
 //! The stays that have doors, in the form of their events.
 
-use api_types::scope;
+use api_types::{PathId, scope};
 use contracts::reservations::{ListDoorAccess, Refusal};
+use domain::HotelId;
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, SignedIn, problem_types};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query};
+use poem_openapi::param::Query;
 
 use super::{Shared, Tag};
 use crate::event::EventStay;
@@ -24,12 +25,11 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::STAYS_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<EventStay>>, ApiError> {
-        let request = ListDoorAccess { hotel: api_types::id_in_path(&hotel_id)? };
+        let request = ListDoorAccess { hotel };
         let refused = |refusal| match refusal {
             Refusal::NoSuchHotel => api_types::refused(&problem_types::NOT_FOUND, &refusal),
             Refusal::MissingScope { scope } => edge::Problem::insufficient_scope(&[scope]),

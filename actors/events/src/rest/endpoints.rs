@@ -1,19 +1,19 @@
 //! Webhook endpoints and their deliveries.
 
-use api_types::{Creation, Update, expected_version};
+use api_types::{Creation, Update};
 use contracts::events::{
     self, CreateEndpoint, DeleteEndpoint, Endpoint, EndpointChange, GetEndpoint, ListDeliveries,
     ListEndpoints, RotateSecret, SendTest, UpdateEndpoint,
 };
 use domain::{EndpointId, EventId};
 use edge::{
-    Accepted, ApiError, Created, Cursor, IfMatch, Json, Limit, NoContent, NoStore, Page, SignedIn, Unchecked,
-    WithETag,
+    Accepted, ApiError, Created, Cursor, Expected, Json, Limit, NoContent, NoStore, Page, SignedIn,
+    Unchecked, WithETag,
 };
 use input::{Code, Faults, Input};
 use outbound::UrlError;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Path, Query};
 
 use super::webhook_types::{
     WebhookDelivery, WebhookDeliveryStatus, WebhookEndpoint, WebhookEndpointStatus, WebhookEndpointUpdate,
@@ -95,14 +95,13 @@ impl Api {
     async fn update(
         &self,
         #[oai(scope = "EVENT_READERS")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
         change: Unchecked<Update<WebhookEndpointUpdate>, true>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let mut read = <WebhookEndpointUpdate as Input>::blank();
         let mut faults = Faults::default();
         input::patch(&mut read, &change.0, &mut faults);
@@ -133,13 +132,12 @@ impl Api {
     async fn delete(
         &self,
         #[oai(scope = "EVENT_READERS")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         self.shared.call(&caller.call(), DeleteEndpoint { endpoint, expect }).await?;
         Ok(NoContent)
     }
@@ -156,12 +154,11 @@ impl Api {
     async fn rotate_secret(
         &self,
         #[oai(scope = "EVENT_READERS")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let request = RotateSecret { endpoint, key_generation: self.keys.generation(), expect };
         let rotated = self.shared.call(&caller.call(), request).await?;

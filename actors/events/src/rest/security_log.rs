@@ -1,9 +1,10 @@
 //! The security log of the installation, and that of one hotel.
 
-use api_types::scope;
+use api_types::{PathId, scope};
 use contracts::events::{self as contract, ListSecurityEntries, LoggedRole, SecurityFilter, SecurityKind};
+use domain::HotelId;
 use edge::{ApiError, Cursor, Instant, Json, Limit, Page, SignedIn};
-use poem_openapi::param::{Path, Query};
+use poem_openapi::param::Query;
 use poem_openapi::{Object, OpenApi};
 
 use super::{Shared, Tag};
@@ -129,8 +130,7 @@ impl Api {
     async fn list_of_hotel(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only entries of this kind
         #[oai(validator(max_length = 64))]
         kind: Query<Option<String>>,
@@ -141,7 +141,7 @@ impl Api {
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<SecurityEntry>>, ApiError> {
         let filter = SecurityFilter {
-            hotel: Some(api_types::id_in_path(&hotel_id)?),
+            hotel: Some(hotel),
             kind: kind.0.as_deref().map(parse_kind).transpose()?,
             actor: actor.0,
             user: None,

@@ -1,6 +1,6 @@
 //! A hotel's own Stripe account, and its webhook.
 
-use api_types::{Body, id_in_path, scope};
+use api_types::{Body, PathId, Scoped, scope};
 use contracts::payments::{
     AccountEvent, BankAccount, GetAccountSecrets, ListBankAccounts, Refusal, RemoveBankAccount,
 };
@@ -61,10 +61,9 @@ impl AccountApi {
     async fn get(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
-        let hotel = self.existing(&caller.call(), &hotel_id).await?;
+        let hotel = self.existing(&caller.call(), hotel).await?;
         self.accounts(&caller.call(), hotel).await
     }
 
@@ -77,13 +76,12 @@ impl AccountApi {
     async fn set(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         update: Body<StripeAccountUpdate>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
         let update = update.0;
         let call = caller.call();
-        let hotel = self.existing(&call, &hotel_id).await?;
+        let hotel = self.existing(&call, hotel).await?;
         let bank = self.0.settings.bank.as_ref().ok_or_else(|| failed(Failure::Refused(Refusal::NoBank)))?;
         stripe_account::set(&self.0.client, &call, bank, hotel, update).await.map_err(failed)?;
         self.accounts(&stripe_account::after_trial(&call), hotel).await
@@ -95,11 +93,10 @@ impl AccountApi {
     #[oai(path = "/hotels/:hotel_id/stripe-account", method = "delete", operation_id = "removeStripeAccount")]
     async fn remove(
         &self,
-        #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "RemoveBankAccount::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        self.0.call(&caller.call(), RemoveBankAccount { hotel: id_in_path(&hotel_id)? }).await?;
+        self.0.call(&caller.call(), RemoveBankAccount { hotel }).await?;
         Ok(NoContent)
     }
 
@@ -115,8 +112,7 @@ impl AccountApi {
     async fn webhook(
         &self,
         caller: Caller,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Stripe's id of the account
         #[oai(validator(max_length = 64))]
         stripe_account_id: Path<String>,
@@ -125,7 +121,7 @@ impl AccountApi {
         signature: Header<String>,
         body: Vec<u8>,
     ) -> Result<Json<Received>, ApiError> {
-        let account: (HotelId, String) = (id_in_path(&hotel_id)?, stripe_account_id.0);
+        let account: (HotelId, String) = (hotel, stripe_account_id.0);
         let call = Call { token: Some(self.0.own_token().await?), ..caller.call() };
         let secrets =
             self.0.call(&call.preliminary(), GetAccountSecrets { account: account.clone() }).await?;
@@ -140,8 +136,7 @@ impl AccountApi {
 
 impl AccountApi {
     /// Checks that the hotel exists, because a token for all hotels is valid for any id.
-    async fn existing(&self, call: &Call, id: &str) -> Result<HotelId, ApiError> {
-        let hotel: HotelId = id_in_path(id)?;
+    async fn existing(&self, call: &Call, hotel: HotelId) -> Result<HotelId, ApiError> {
         let found = self.0.client.call(call, GetHotel { hotel }).await;
         let unknown = |refusal| api_types::refused(&edge::problem_types::NOT_FOUND, &refusal);
         found.map(|_| hotel).map_err(|failure| edge::api_error(failure, unknown))

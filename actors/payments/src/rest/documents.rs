@@ -1,7 +1,9 @@
 //! Receipts and refund receipts.
 
+use api_types::PathId;
 use contracts::payments::{self, GetPayment, GetReceipt, GetRefundReceipt};
 use contracts::pdf::{self, RenderDocument};
+use domain::PaymentId;
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, Problem, SignedIn};
 use group::Call;
 use poem_openapi::OpenApi;
@@ -22,10 +24,8 @@ impl DocumentsApi {
     async fn receipt(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")] PathId(id): PathId<PaymentId>,
     ) -> Result<edge::Pdf, ApiError> {
-        let id = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let receipt = self.0.call(&call, GetReceipt { payment: id }).await?;
         let bytes = self.rendered(call, pdf::RECEIPT, &receipt).await?;
@@ -44,13 +44,11 @@ impl DocumentsApi {
     async fn refund_receipts(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<RefundReceipt>>, ApiError> {
-        let payment =
-            self.0.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
+        let payment = self.0.call(&caller.call(), GetPayment { payment }).await?;
         let notes = payment.refund_receipts.into_iter().map(RefundReceipt::from).collect();
         paging
             .page(&self.0.settings.cursors, limit.0, notes, |note: &RefundReceipt| note.number.clone())
@@ -68,13 +66,11 @@ impl DocumentsApi {
     async fn refund_receipt(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         /// The number of the refund receipt: `RF-000123`
         #[oai(validator(max_length = 32))]
         number: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let note = self.0.call(&call, GetRefundReceipt { payment, number: number.0 }).await?;
         let bytes = self.rendered(call, pdf::REFUND_RECEIPT, &note).await?;

@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
-use api_types::{Body, Money, scope};
+use api_types::{Body, Id, Money, PathId, Scoped, scope};
 use contracts::payment_input::FindingResolve;
 use contracts::payments::{
     self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
     ResolveFinding,
 };
 use contracts::reservations::BookingNumber;
-use domain::PaymentId;
+use domain::{HotelId, PaymentId, ReservationId, RoomTypeId};
 use edge::{ApiError, Cursor, Json, Limit, Page, Problem, SignedIn, problem_types};
 use group::{Call, Client};
-use poem_openapi::param::{Path, Query};
+use poem_openapi::param::Query;
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 use tokio::time::{Instant, timeout_at};
@@ -71,11 +71,11 @@ pub enum FindingOutcome {
 #[oai(skip_serializing_if_is_none)]
 pub struct Finding {
     /// The payment. There is at most one finding of each.
-    pub payment_id: String,
+    pub payment_id: Id<PaymentId>,
     /// The reservation that it is for.
-    pub reservation_id: String,
+    pub reservation_id: Id<ReservationId>,
     /// The hotel, if it is known.
-    pub hotel_id: Option<String>,
+    pub hotel_id: Option<Id<HotelId>>,
     /// The kind of difference.
     pub kind: FindingKind,
     /// Whether staff has to resolve it. All others are resolved without staff.
@@ -118,7 +118,7 @@ pub struct Finding {
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct FindingRooms {
     /// The room type.
-    pub room_type_id: String,
+    pub room_type_id: Id<RoomTypeId>,
     /// The day of arrival.
     pub check_in: edge::Date,
     /// The day of departure.
@@ -149,7 +149,7 @@ impl FindingsApi {
     #[oai(path = "/findings", method = "get", operation_id = "listFindings")]
     async fn list(
         &self,
-        #[oai(scope = "scope::PAYMENTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "ListFindings::SCOPE")] caller: SignedIn,
         /// Only findings that have not ended
         open: Query<Option<bool>>,
         /// Only findings of guests whose paid booking or payment was lost
@@ -204,9 +204,9 @@ impl FindingsApi {
         &self,
         #[oai(scope = "scope::PAYMENTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")]
+        PathId(payment): PathId<PaymentId>,
     ) -> Result<Json<Finding>, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
         Ok(Json(self.read(&caller.call(), payment, Instant::now() + FETCH_MAX).await?))
     }
 
@@ -216,11 +216,11 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id/mail", method = "post", operation_id = "mailFindingGuest")]
     async fn mail(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "MailAffectedGuest::SCOPE")] caller: SignedIn,
         /// The payment of the finding
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")]
+        PathId(payment): PathId<PaymentId>,
     ) -> Result<Json<Finding>, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
         let call = caller.call();
         let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
         let booking = self.booking(&details, Instant::now() + FETCH_MAX).await?;
@@ -239,12 +239,12 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id/resolve", method = "post", operation_id = "resolveFinding")]
     async fn resolve(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "ResolveFinding::SCOPE")] caller: SignedIn,
         /// The payment of the finding
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")]
+        PathId(payment): PathId<PaymentId>,
         resolution: Body<FindingResolve>,
     ) -> Result<Json<Finding>, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
         let request = ResolveFinding { payment, note: resolution.0.note };
         let call = caller.call();
         self.client.call(&call, request).await.map_err(failed)?;
@@ -282,7 +282,7 @@ impl Finding {
     fn new(details: FindingDetails, booking: Option<Booking>) -> Self {
         let FindingDetails { finding, captured, refunded, held_rooms, .. } = details;
         let rooms = |one: &payments::BookedRooms| FindingRooms {
-            room_type_id: one.room_type.to_string(),
+            room_type_id: Id(one.room_type),
             check_in: api_types::date(one.check_in),
             check_out: api_types::date(one.check_out),
             rooms: one.rooms,
@@ -290,9 +290,9 @@ impl Finding {
         let booking = booking.as_ref();
         let known = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         Self {
-            payment_id: finding.payment.to_string(),
-            reservation_id: finding.reservation.to_string(),
-            hotel_id: finding.hotel.map(|hotel| hotel.to_string()),
+            payment_id: Id(finding.payment),
+            reservation_id: Id(finding.reservation),
+            hotel_id: finding.hotel.map(Id),
             kind: finding.kind.into(),
             needs_staff: finding.kind.needs_staff(),
             found_at: finding.found_at.into(),

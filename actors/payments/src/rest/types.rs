@@ -1,7 +1,8 @@
 //! Payments in responses.
 
-use api_types::{Money, Payer, PaymentMethodCode, Schema, TimelineEntry};
+use api_types::{Id, Money, Payer, PaymentMethodCode, Schema, TimelineEntry};
 use contracts::payments::{self, RefundReason};
+use domain::{HotelId, InvoiceId, PaymentId, RefundId, ReservationId};
 use poem_openapi::{Enum, Object};
 
 /// The status of a payment.
@@ -51,9 +52,9 @@ pub struct NextAction {
 #[oai(skip_serializing_if_is_none)]
 pub struct Refund {
     /// `ref_…`
-    pub id: String,
+    pub id: Id<RefundId>,
     /// The payment.
-    pub payment_id: String,
+    pub payment_id: Id<PaymentId>,
     /// In minor units.
     pub amount: i64,
     /// The currency code (ISO 4217), such as `EUR`.
@@ -94,7 +95,7 @@ pub struct RefundReceipt {
     /// `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `RF-20270601093000-000001`.
     pub number: String,
     /// The refund that it documents.
-    pub refund_id: String,
+    pub refund_id: Id<RefundId>,
     /// The amount of the refund, in minor units.
     pub amount: i64,
     /// The currency code (ISO 4217), such as `EUR`.
@@ -110,7 +111,7 @@ impl From<payments::RefundReceipt> for RefundReceipt {
     fn from(note: payments::RefundReceipt) -> Self {
         Self {
             number: note.number,
-            refund_id: note.refund.to_string(),
+            refund_id: Id(note.refund),
             amount: note.amount.amount,
             currency: note.amount.currency.to_string(),
             issued_at: note.issued_at.into(),
@@ -124,11 +125,11 @@ impl From<payments::RefundReceipt> for RefundReceipt {
 #[oai(skip_serializing_if_is_none)]
 pub struct Payment {
     /// `pay_…`
-    pub id: String,
+    pub id: Id<PaymentId>,
     /// The reservation.
-    pub reservation_id: String,
+    pub reservation_id: Id<ReservationId>,
     /// The hotel; absent until the amount is known.
-    pub hotel_id: Option<String>,
+    pub hotel_id: Option<Id<HotelId>>,
     /// The status.
     pub status: PaymentStatus,
     /// In minor units; 0 for a payment that only saves a card. Absent until it is known.
@@ -147,7 +148,7 @@ pub struct Payment {
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     pub payment_method_name: Option<String>,
     /// The invoice that it was recorded for.
-    pub invoice_id: Option<String>,
+    pub invoice_id: Option<Id<InvoiceId>>,
     /// The payer that it was made for, if it names one.
     pub payer: Option<Schema<Payer>>,
     /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
@@ -185,8 +186,8 @@ impl Refund {
     /// A refund of `payment`.
     pub fn new(payment: domain::PaymentId, refund: payments::Refund) -> Self {
         Self {
-            id: refund.id.to_string(),
-            payment_id: payment.to_string(),
+            id: Id(refund.id),
+            payment_id: Id(payment),
             amount: refund.amount.amount,
             currency: refund.amount.currency.to_string(),
             status: refund.status.into(),
@@ -214,9 +215,9 @@ impl From<payments::Payment> for Payment {
         let id = payment.id;
         let refunded = payment.amount.filter(|_| payment.refunded > 0);
         Self {
-            id: id.to_string(),
-            reservation_id: payment.reservation.to_string(),
-            hotel_id: payment.hotel.map(|hotel| hotel.to_string()),
+            id: Id(id),
+            reservation_id: Id(payment.reservation),
+            hotel_id: payment.hotel.map(Id),
             status: payment.status.into(),
             amount: payment.amount.map(|money| money.amount),
             currency: payment.amount.map(|money| money.currency.to_string()),
@@ -225,7 +226,7 @@ impl From<payments::Payment> for Payment {
             next_action: payment.redirect_url.map(|redirect_url| NextAction { redirect_url }),
             payment_method: payment.hotel_method.into(),
             payment_method_name: payment.method,
-            invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
+            invoice_id: payment.invoice.map(Id),
             payer: payment.payer.map(|payer| Payer::shown(payment.reservation, payer)),
             bank_reference: payment.bank_reference,
             stripe_account_id: payment.account,

@@ -1,12 +1,12 @@
 //! Voiding a payment, and moving its credit.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, Scoped, scope};
 use contracts::payment_input::PaymentVoid;
 use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
 use contracts::reservations::MoveCredit;
-use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
+use domain::PaymentId;
+use edge::{ApiError, Created, Expected, SignedIn, WithETag};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use super::requests::CreditMove;
 use super::{Api, Payment, Tag, not_made, not_started};
@@ -24,14 +24,11 @@ impl VoidApi {
     #[oai(path = "/payments/:payment_id/void", method = "post", operation_id = "voidPayment")]
     async fn void(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The payment
-        payment_id: Path<String>,
+        #[oai(scope = "VoidPayment::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
         body: Body<PaymentVoid>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let payment = api_types::id_in_path(&payment_id)?;
         let replace_with = self.0.hotel_method(&caller.call(), payment, body.0.payment_method).await?;
         let request = VoidPayment { payment, reason: body.0.reason, replace_with, expect };
         let call = caller.call();
@@ -49,15 +46,15 @@ impl VoidApi {
     async fn move_credit(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
         /// The payment that the credit came from
-        payment_id: Path<String>,
+        #[oai(name = "payment_id")]
+        PathId(payment): PathId<PaymentId>,
         body: Body<CreditMove>,
     ) -> Result<Created<Payment>, ApiError> {
-        let payment = api_types::id_in_path(&payment_id)?;
         let CreditMove { reservation_id: to, amount } = body.0;
         let call = caller.call();
-        if let expect @ Some(_) = edge::expected_version(if_match.0.as_ref())? {
+        if let expect @ Some(_) = expect {
             // A command, so that a retry with the same key passes again although the version has changed.
             self.0
                 .call(&call.part("check"), CheckRefund { payment, amount: None, method: None, expect })

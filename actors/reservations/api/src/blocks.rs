@@ -1,22 +1,22 @@
 //! Blocks: rooms that are set aside for a group, their pick-ups, and rooming lists.
 
-use api_types::{Body, Members, Update, scope};
+use api_types::{Body, Id, Members, PathId, Scoped, Update, scope};
 use contracts::reservations::{
     Block, BlockDetails, GetBlock, GetBlockExposure, GetHotel, ListBlockReservations, ListBlocks,
     ListChangedBlocks, PutBlock, Refusal, ReleaseBlock, ReplaceBlockLink, RoomNights,
 };
-use domain::ReservationId;
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
+use domain::{BlockId, HotelId, ReservationId, RoomTypeId};
+use edge::{ApiError, Created, Cursor, Expected, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use group::Failure;
 use input::{Faults, Input, Secret};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::import::Mode;
 use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use super::reservation::response::ReservationResponse;
 use super::transfer::spreadsheet::ReservationImportError;
-use super::{Shared, Tag, expected_version, problem};
+use super::{Shared, Tag, problem};
 
 /// How often a change without `If-Match` is applied to a block that others change at the same time.
 const CHANGE_ATTEMPTS: usize = 5;
@@ -28,9 +28,9 @@ pub(super) struct Api(pub Shared);
 #[oai(rename = "Block", skip_serializing_if_is_none)]
 struct BlockResponse {
     /// Its id.
-    id: String,
+    id: Id<BlockId>,
     /// The hotel.
-    hotel_id: String,
+    hotel_id: Id<HotelId>,
     #[oai(flatten)]
     details: Members<BlockDetails>,
     /// The currency of the agreed prices.
@@ -53,7 +53,7 @@ struct BlockResponse {
 #[derive(Debug, Object)]
 struct BlockNight {
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// The date on which the night begins.
     date: edge::Date,
     /// The number of rooms in the block.
@@ -105,13 +105,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/blocks", method = "post", operation_id = "createBlock")]
     async fn create(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "PutBlock::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<BlockDetails>,
     ) -> Result<Created<BlockResponse>, ApiError> {
         let details = new.0;
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let request = PutBlock { hotel, block: None, expect: None, details, new_company: None };
         let block = self.0.call(&caller.call(), request).await?;
         let location = format!("/v1/hotels/{}/blocks/{}", block.hotel, block.id);
@@ -125,9 +123,8 @@ impl Api {
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListBlocks::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only those whose last night is this one or a later one
         from: Parameter<Option<edge::Date>>,
         /// Only those whose first night is this one or an earlier one
@@ -137,7 +134,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<BlockResponse>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let from = from.0.map(api_types::contract_date);
         let to = to.0.map(api_types::contract_date);
         let cursors = self.0.cursors.of(&caller);
@@ -166,13 +162,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/blocks/:block_id", method = "get", operation_id = "getBlock")]
     async fn get(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "GetBlock::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
-        Ok(self.with_etag(self.0.call(&caller.call(), named(&hotel_id, &block_id)?).await?))
+        Ok(self.with_etag(self.0.call(&caller.call(), GetBlock { hotel, block }).await?))
     }
 
     /// Change a block
@@ -182,19 +176,16 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/blocks/:block_id", method = "patch", operation_id = "updateBlock")]
     async fn update(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "PutBlock::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expected): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
         change: Unchecked<Update<BlockDetails>, true>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
-        let expected = expected_version(if_match.0.as_ref())?;
         let call = caller.call();
         for _ in 0..CHANGE_ATTEMPTS {
             let Block { id, hotel, version, mut details, .. } =
-                self.0.call(&call, named(&hotel_id, &block_id)?).await?;
+                self.0.call(&call, GetBlock { hotel, block }).await?;
             let mut faults = Faults::default();
             input::patch(&mut details, &change.0, &mut faults);
             if !faults.is_empty() {
@@ -226,15 +217,12 @@ impl Api {
     )]
     async fn release(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "ReleaseBlock::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
-        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
-        let request = ReleaseBlock { hotel, block, expect: expected_version(if_match.0.as_ref())? };
+        let request = ReleaseBlock { hotel, block, expect };
         Ok(self.with_etag(self.0.call(&caller.call(), request).await?))
     }
 
@@ -248,15 +236,12 @@ impl Api {
     )]
     async fn replace_link(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "ReplaceBlockLink::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
-        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
-        let request = ReplaceBlockLink { hotel, block, expect: expected_version(if_match.0.as_ref())? };
+        let request = ReplaceBlockLink { hotel, block, expect };
         Ok(self.with_etag(self.0.call(&caller.call(), request).await?))
     }
 
@@ -270,13 +255,10 @@ impl Api {
     )]
     async fn exposure(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "GetBlockExposure::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
     ) -> Result<Json<BlockExposure>, ApiError> {
-        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
         let found = self.0.call(&caller.call(), GetBlockExposure { hotel, block }).await?;
         let money = |money: domain::Money| api_types::Money::new(money.amount, money.currency);
         Ok(Json(BlockExposure {
@@ -295,15 +277,12 @@ impl Api {
     )]
     async fn reservations(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(scope = "ListBlockReservations::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
         let call = caller.call();
         let cursors = self.0.cursors.of(&caller);
         let list = ("listBlockReservations", hotel, block);
@@ -328,16 +307,13 @@ impl Api {
     async fn rooming_list(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The block
-        block_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
         /// If true, nothing changes: the response is the result that the list would have
         #[oai(default)]
         dry_run: Parameter<bool>,
         file: Body<RoomingListFile>,
     ) -> Result<Json<RoomingListResult>, ApiError> {
-        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
         let call = caller.call();
         let hotel = self.0.call(&call, GetHotel { hotel }).await?;
         // Only its staff gets a file parsed.
@@ -366,7 +342,7 @@ impl Api {
         let night = |place: (domain::RoomTypeId, domain::Date)| {
             let of = |counts: &RoomNights| counts.get(&place).copied().unwrap_or(0);
             BlockNight {
-                room_type_id: place.0.to_string(),
+                room_type_id: Id(place.0),
                 date: api_types::date(place.1),
                 rooms: of(&rooms),
                 picked_up: of(&block.picked_up),
@@ -377,8 +353,8 @@ impl Api {
             rooms.keys().chain(block.picked_up.keys()).copied().collect();
         let nights = places.into_iter().map(night).collect();
         BlockResponse {
-            id: block.id.to_string(),
-            hotel_id: block.hotel.to_string(),
+            id: Id(block.id),
+            hotel_id: Id(block.hotel),
             currency: block.currency.to_string(),
             booking_url: format!("{}{}", self.0.links.root(), block.booking_path()),
             nights,
@@ -389,8 +365,4 @@ impl Api {
             details: block.details.into(),
         }
     }
-}
-
-fn named(hotel: &str, block: &str) -> Result<GetBlock, ApiError> {
-    Ok(GetBlock { hotel: api_types::id_in_path(hotel)?, block: api_types::id_in_path(block)? })
 }

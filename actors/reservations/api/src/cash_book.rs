@@ -1,10 +1,11 @@
 //! Operations on the cash book.
 
-use api_types::{Balance, Body, contract_date, date, id_in_path, scope};
+use api_types::{Balance, Body, Id, PathId, Scoped, contract_date, date, scope};
 use contracts::reservations::{
     self as contract, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures,
     ReverseCashEntry,
 };
+use domain::{CompanyId, HotelId, ReservationId};
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
@@ -54,9 +55,9 @@ struct CashEntry {
     /// The text that staff has given.
     reason: Option<String>,
     /// The reservation of a payment or a refund.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The company of a payment or a refund.
-    company_id: Option<String>,
+    company_id: Option<Id<CompanyId>>,
     /// The sale of a payment.
     sale_number: Option<u32>,
     /// The entry that it reverses.
@@ -122,9 +123,9 @@ impl CashEntry {
             by_name: entry.by.as_ref().and_then(|by| authors.name(by)),
             by: entry.by,
             reason: entry.reason,
-            reservation_id: entry.origin.and_then(Origin::reservation).map(|id| id.to_string()),
+            reservation_id: entry.origin.and_then(Origin::reservation).map(Id),
             company_id: match entry.origin {
-                Some(Origin::CompanyPayment(company, _)) => Some(company.to_string()),
+                Some(Origin::CompanyPayment(company, _)) => Some(Id(company)),
                 _ => None,
             },
             sale_number: entry.origin.and_then(Origin::sale),
@@ -149,14 +150,12 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/cash-book", method = "get", operation_id = "getCashDay")]
     async fn day(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The business date; by default the present one
         #[oai(name = "date")]
         day: Parameter<Option<edge::Date>>,
     ) -> Result<Json<CashDay>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let request = GetCashDay { hotel, date: day.0.map(contract_date), after: 0, limit: 0 };
         let found = self.0.call(&caller.call(), request).await?;
         let subjects: Vec<&str> = found.people.iter().filter_map(|sums| sums.by.as_deref()).collect();
@@ -189,16 +188,14 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/cash-book/entries", method = "get", operation_id = "listCashEntries")]
     async fn list(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The business date; by default the present one
         #[oai(name = "date")]
         day: Parameter<Option<edge::Date>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<CashEntry>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let wanted = day.0.map(contract_date);
         let cursors = self.0.cursors.of(&caller);
         let list = ("listCashEntries", hotel, wanted);
@@ -221,11 +218,9 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<CashEntryCreate>,
     ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let entry = self.0.call(&caller.call(), new.0.command(hotel)).await?;
         let location = format!("/v1/hotels/{hotel}/cash-book/entries/{}", entry.number);
         Ok(CreatedUnversioned { location, value: self.named(&caller, entry).await })
@@ -241,13 +236,11 @@ impl Api {
     )]
     async fn entry(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let number = entry_number.0;
         let request = GetCashDay { hotel, date: None, after: number, limit: 0 };
         let day = self.0.call(&caller.call(), request).await?.date;
@@ -269,13 +262,12 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ReverseCashEntry::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
-        let request = ReverseCashEntry { hotel: id_in_path(&hotel_id)?, entry: entry_number.0 };
+        let request = ReverseCashEntry { hotel, entry: entry_number.0 };
         let entry = self.0.call(&caller.call(), request).await?;
         Ok(Json(self.named(&caller, entry).await))
     }

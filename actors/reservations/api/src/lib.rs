@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_types::{expected_version, problem};
+use api_types::problem;
 use contracts::reservations::{GetManagedHotel, Refusal, Reservation, Status, problems};
 use domain::{Hotel, HotelId};
 use edge::{ApiError, Cursors};

@@ -2,15 +2,16 @@
 
 mod shapes;
 
-use api_types::{Body, scope};
+use api_types::{Body, Id, PathId, Scoped, scope};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, AuditTask, CloseLostPeriod, Comparison, GetEmergencyList, GetNightAudit, GetReport, Nights,
     ReviewSurge, SurgeReview,
 };
+use domain::{HotelId, ReservationId, RoomTypeId, StayId};
 use edge::{ApiError, Csv, Json, NoContent, Page, Pdf, SignedIn};
 use language::Locale;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use spreadsheets::report::{self, Subject};
 
@@ -97,10 +98,10 @@ struct NightAuditTask {
     /// The reason.
     kind: NightAuditTaskKind,
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The room, from `stays` of the reservation. Absent if the task is about all of it.
     #[oai(skip_serializing_if_is_none)]
-    stay_id: Option<String>,
+    stay_id: Option<Id<StayId>>,
 }
 
 /// Why a reservation needs a decision.
@@ -132,7 +133,7 @@ struct Overbooking {
     /// The date on which the night begins.
     date: edge::Date,
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// The number of rooms that are missing.
     rooms_missing: u32,
 }
@@ -142,12 +143,12 @@ impl From<reservations::NightAudit> for NightAudit {
         let task =
             |(task, reservation, stay): (AuditTask, domain::ReservationId, Option<u16>)| NightAuditTask {
                 kind: task.into(),
-                reservation_id: reservation.to_string(),
-                stay_id: stay.map(|stay| domain::StayId::new(reservation, stay).to_string()),
+                reservation_id: Id(reservation),
+                stay_id: stay.map(|stay| Id(domain::StayId::new(reservation, stay))),
             };
         let overbooking = |reservations::Overbooking { night, room_type, rooms }| Overbooking {
             date: api_types::date(night),
-            room_type_id: room_type.to_string(),
+            room_type_id: Id(room_type),
             rooms_missing: rooms,
         };
         Self {
@@ -194,14 +195,13 @@ impl Api {
     async fn performance(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<Page<PerformanceDay>>, ApiError> {
-        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
         let days = comparison.period.days.iter().map(|day| PerformanceDay::new(&comparison, *day));
         Ok(Json(Page::single(days.collect())))
     }
@@ -217,8 +217,7 @@ impl Api {
     async fn performance_file(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -227,7 +226,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
         Ok(file(accept_language.0.as_deref(), &comparison, Subject::Days))
     }
 
@@ -240,14 +239,13 @@ impl Api {
     async fn summary(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<ReportSummary>, ApiError> {
-        Ok(Json(ReportSummary::new(&self.read(&caller, &hotel_id, from.0, to.0).await?)))
+        Ok(Json(ReportSummary::new(&self.read(&caller, hotel, from.0, to.0).await?)))
     }
 
     /// Get the sums of a period as CSV
@@ -261,8 +259,7 @@ impl Api {
     async fn summary_file(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -273,7 +270,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
         Ok(file(accept_language.0.as_deref(), &comparison, table.0.map_or(Subject::Overview, Subject::from)))
     }
 
@@ -284,8 +281,7 @@ impl Api {
     async fn document(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -294,8 +290,8 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let comparison = self.read(&caller, &hotel_id, from.0, to.0).await?;
-        let hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
+        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
+        let hotel = self.0.hotel(&caller.call(), hotel).await?;
         let locale = reader(accept_language.0.as_deref()).unwrap_or(Locale::DEFAULT);
         let request = RenderDocument {
             template: pdf::REPORT.to_owned(),
@@ -313,14 +309,12 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/emergency-list.pdf", method = "get", operation_id = "getEmergencyList")]
     async fn emergency_list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetEmergencyList::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The language of the document. By default the hotel's
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let language = reader(accept_language.0.as_deref()).map(|locale| locale.tag().to_owned());
         let list = self.0.call(&caller.call(), GetEmergencyList { hotel, language }).await?;
         let bytes = rendered(&self.0, list.document()).await?;
@@ -334,11 +328,9 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/night-audit", method = "get", operation_id = "getNightAudit")]
     async fn night_audit(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetNightAudit::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<NightAudit>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         Ok(Json(self.0.call(&caller.call(), GetNightAudit { hotel }).await?.into()))
     }
 
@@ -349,13 +341,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/surge/review", method = "post", operation_id = "reviewSurge")]
     async fn review_surge(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ReviewSurge::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         review: Body<SurgeReview>,
     ) -> Result<NoContent, ApiError> {
         let review = review.0;
-        let hotel = api_types::id_in_path(&hotel_id)?;
         self.0.call(&caller.call(), ReviewSurge { hotel, review }).await?;
         Ok(NoContent)
     }
@@ -367,11 +357,9 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/lost-period/close", method = "post", operation_id = "closeLostPeriod")]
     async fn close_lost_period(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "CloseLostPeriod::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         self.0.call(&caller.call(), CloseLostPeriod { hotel }).await?;
         Ok(NoContent)
     }
@@ -384,10 +372,8 @@ impl Api {
     async fn report_missing_data(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         self.0.call(&caller.call(), reservations::ReportMissingData { hotel }).await?;
         Ok(NoContent)
     }
@@ -397,11 +383,10 @@ impl Api {
     async fn read(
         &self,
         caller: &SignedIn,
-        hotel_id: &str,
+        hotel: HotelId,
         from: edge::Date,
         to: edge::Date,
     ) -> Result<Comparison, ApiError> {
-        let hotel = api_types::id_in_path(hotel_id)?;
         let call = caller.call();
         let nights = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
         self.0.call(&call, GetReport { hotel, nights }).await

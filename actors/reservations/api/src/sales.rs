@@ -1,11 +1,11 @@
 //! Operations on sales without a booking.
 
-use api_types::{Body, Money, PaymentMethodCode, Schema, date, id_in_path, scope};
+use api_types::{Body, Id, Money, PathId, PaymentMethodCode, Schema, Scoped, date};
 use contracts::reservations::{
     self as contract, GetSale, ListChangedSales, ListSales, NewSaleLine, RecordSale, ReverseSale,
     SALE_LINES_MAX, SaleReverse,
 };
-use domain::Liability;
+use domain::{ExtraId, HotelId, Liability};
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
 use input::{Code, Faults, Input, List};
 use poem_openapi::param::{Path, Query as Parameter};
@@ -71,7 +71,7 @@ struct SaleLine {
     /// The text on the receipt.
     description: String,
     /// The article or extra, if it is from the price list.
-    extra_id: Option<String>,
+    extra_id: Option<Id<ExtraId>>,
     /// Of a gift voucher or a tip, which is no revenue.
     liability: Option<Schema<Liability>>,
     /// How many.
@@ -112,7 +112,7 @@ impl From<contract::Sale> for Sale {
         let updated_at = sale.updated_at().into();
         let line = |line: contract::SaleLine| SaleLine {
             description: line.name,
-            extra_id: line.extra.map(|id| id.to_string()),
+            extra_id: line.extra.map(Id),
             liability: line.liability.map(Schema),
             quantity: line.quantity,
             amount: line.amount,
@@ -149,15 +149,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/sales", method = "get", operation_id = "listSales")]
     async fn list(
         &self,
-        #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListSales::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only if made or reversed at or after this instant, in the order of the changes
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Sale>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         if let Some(edge::Instant(since)) = updated_since.0 {
             let list = ("listSales by change", hotel, since);
@@ -181,12 +179,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/sales", method = "post", operation_id = "createSale")]
     async fn create(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "RecordSale::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<SaleCreate>,
     ) -> Result<CreatedUnversioned<Sale>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let SaleCreate { lines, payment_method } = new.0;
         let lines = lines.into_iter().map(|one| one.line).collect();
         let method = payment_method.of(&self.0.hotel(&caller.call(), hotel).await?, "/payment_method")?;
@@ -201,13 +197,12 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/sales/:sale_number", method = "get", operation_id = "getSale")]
     async fn sale(
         &self,
-        #[oai(scope = "scope::PAYMENTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetSale::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The number of the sale
         sale_number: Path<u32>,
     ) -> Result<Json<Sale>, ApiError> {
-        let request = GetSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0 };
+        let request = GetSale { hotel, number: sale_number.0 };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
 
@@ -222,15 +217,13 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ReverseSale::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The number of the sale
         sale_number: Path<u32>,
         why: Body<SaleReverse>,
     ) -> Result<Json<Sale>, ApiError> {
-        let request =
-            ReverseSale { hotel: id_in_path(&hotel_id)?, number: sale_number.0, reason: why.0.reason };
+        let request = ReverseSale { hotel, number: sale_number.0, reason: why.0.reason };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
 }

@@ -1,6 +1,6 @@
 //! Operations on test clocks, for staff of stores with the sandbox bank. A hotel has at most one, so its id is the hotel's.
 
-use api_types::{Body, scope};
+use api_types::{Body, Id, PathId, Scoped};
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
@@ -9,7 +9,7 @@ use domain::input::Instant;
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn};
 use group::{Call, Failure};
 use input::Input;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
@@ -21,7 +21,7 @@ pub(super) struct Api(pub Shared);
 #[derive(Debug, Clone, Object)]
 struct TestClock {
     /// The hotel.
-    hotel_id: String,
+    hotel_id: Id<HotelId>,
     /// The time at the hotel.
     now: edge::Instant,
     /// When it was created, by the server's time.
@@ -31,7 +31,7 @@ struct TestClock {
 impl From<contracts::reservations::TestClock> for TestClock {
     fn from(clock: contracts::reservations::TestClock) -> Self {
         let contracts::reservations::TestClock { hotel, now, created_at } = clock;
-        Self { hotel_id: hotel.to_string(), now: now.into(), created_at: created_at.into() }
+        Self { hotel_id: Id(hotel), now: now.into(), created_at: created_at.into() }
     }
 }
 
@@ -63,7 +63,7 @@ impl Api {
     #[oai(path = "/test-clocks", method = "post", operation_id = "createTestClock")]
     async fn create(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(scope = "CreateTestClock::SCOPE")] caller: SignedIn,
         new: Body<TestClockCreate>,
     ) -> Result<CreatedUnversioned<TestClock>, ApiError> {
         let TestClockCreate { hotel_id: hotel, now: to } = new.0;
@@ -87,7 +87,7 @@ impl Api {
     #[oai(path = "/test-clocks", method = "get", operation_id = "listTestClocks")]
     async fn list(
         &self,
-        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        #[oai(scope = "ListTestClocks::SCOPE")] caller: SignedIn,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<TestClock>>, ApiError> {
@@ -108,11 +108,9 @@ impl Api {
     #[oai(path = "/test-clocks/:hotel_id", method = "get", operation_id = "getTestClock")]
     async fn get(
         &self,
-        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetTestClock::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<TestClock>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         Ok(Json(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
     }
 
@@ -123,11 +121,9 @@ impl Api {
     #[oai(path = "/test-clocks/:hotel_id", method = "delete", operation_id = "deleteTestClock")]
     async fn delete(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "DeleteTestClock::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let call = caller.call();
         while !self.0.call(&call, DeleteTestClock { hotel }).await? {}
         Ok(NoContent)
@@ -140,12 +136,10 @@ impl Api {
     #[oai(path = "/test-clocks/:hotel_id/advance", method = "post", operation_id = "advanceTestClock")]
     async fn advance(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "AdvanceTestClock::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         advance: Body<TestClockAdvance>,
     ) -> Result<Json<TestClock>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let to = advance.0.now;
         let call = caller.call();
         let clock = self.0.call(&call, AdvanceTestClock { hotel, to }).await?;

@@ -12,13 +12,14 @@ mod suggestions;
 
 use std::collections::BTreeSet;
 
+use api_types::PathId;
 use contracts::reservations::default_guests;
 use contracts::search::{
     FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities, SuggestDestinations,
 };
 use domain::{HotelId, StayDates};
 use edge::{ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, WithETag, WrittenJson};
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Header, Query};
 use poem_openapi::types::ToJSON as _;
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
@@ -255,9 +256,9 @@ impl Api {
         &self,
         caller: Caller,
         /// The id of the hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")]
+        PathId(id): PathId<HotelId>,
     ) -> Result<WithETag<HotelProfile>, ApiError> {
-        let id: HotelId = api_types::id_in_path(&hotel_id)?;
         let hotel = HotelProfile::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
         Ok(WithETag { etag: ETag::of_bytes(hotel.to_json_string().as_bytes()), value: hotel })
     }

@@ -1,19 +1,19 @@
 //! Operations on the photos of hotels, for their staff.
 
-use api_types::{Creation, Update, expected_version, scope};
+use api_types::{Creation, PathId, Scoped, Update, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
     AltText, CheckUpload, ListPhotos, Photo, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, Search,
     UpdatePhoto,
 };
 use data_encoding::BASE64;
-use domain::{HotelId, RoomTypeId};
+use domain::{HotelId, PhotoId, RoomTypeId};
 use edge::{
-    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, Unread,
+    ApiError, Created, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, Unread,
     WithETag,
 };
 use input::{Code, Faults, Input, Shape, Value};
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::Query;
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
 use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
@@ -165,12 +165,10 @@ impl PhotosApi {
     async fn list(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelPhoto>>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
         Ok(Json(paging.page(&self.cursors, limit.0, photos, |photo| photo.id)?.map(HotelPhoto::from)))
@@ -184,11 +182,9 @@ impl PhotosApi {
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Unread<Creation<HotelPhotoCreate>>,
     ) -> Result<Created<HotelPhoto>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
         let HotelPhotoCreate { image: file, alt_text, room_type_id, logo } =
@@ -214,14 +210,10 @@ impl PhotosApi {
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The photo
-        photo_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "photo_id")] PathId(id): PathId<PhotoId>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
-        let id = api_types::id_in_path(&photo_id)?;
         let photo = found(self.call(&caller.call(), ListPhotos { hotel }).await?, id)?;
         Ok(WithETag::new(photo.version.into(), photo.into()))
     }
@@ -232,17 +224,12 @@ impl PhotosApi {
     #[oai(path = "/hotels/:hotel_id/photos/:photo_id", method = "patch", operation_id = "updatePhoto")]
     async fn update(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The photo
-        photo_id: Path<String>,
+        #[oai(scope = "UpdatePhoto::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "photo_id")] PathId(photo): PathId<PhotoId>,
         change: Unchecked<Update<PhotoChange>, true>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
-        let photo = api_types::id_in_path(&photo_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let PhotoChange { alt_text, position, room_type_id } = api_types::changes(&change)?;
         let (alt_text, position) = (change.sent("alt_text", alt_text), change.sent("position", position));
         let subject = change.sent("room_type_id", subject(room_type_id));
@@ -257,16 +244,11 @@ impl PhotosApi {
     #[oai(path = "/hotels/:hotel_id/photos/:photo_id", method = "delete", operation_id = "deletePhoto")]
     async fn delete(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The photo
-        photo_id: Path<String>,
+        #[oai(scope = "RemovePhoto::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "photo_id")] PathId(photo): PathId<PhotoId>,
     ) -> Result<NoContent, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
-        let photo = api_types::id_in_path(&photo_id)?;
         self.call(&caller.call(), RemovePhoto { hotel, photo, expect }).await?;
         Ok(NoContent)
     }

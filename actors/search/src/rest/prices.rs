@@ -1,10 +1,11 @@
 //! The lowest price of each night at a hotel, for calendars.
 
+use api_types::PathId;
 use contracts::reservations::default_guests;
 use contracts::search::{self, GetNightPrices, PRICED_NIGHTS_MAX};
 use domain::{Currency, HotelId};
 use edge::{ApiError, Caller, Json, Page};
-use poem_openapi::param::{Path, Query};
+use poem_openapi::param::Query;
 use poem_openapi::{Object, OpenApi};
 
 use super::{Shared, Tag, one};
@@ -38,7 +39,8 @@ impl Api {
         &self,
         caller: Caller,
         /// The id of the hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")]
+        PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Query<edge::Date>,
         /// The last night, included
@@ -57,7 +59,6 @@ impl Api {
         #[oai(default = "one", validator(minimum(value = "1"), maximum(value = "50")))]
         rooms: Query<u16>,
     ) -> Result<Json<Page<HotelNight>>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let from = api_types::contract_date(from.0);
         let to = api_types::contract_date(to.0);
         let nights = to.0.saturating_sub(from.0).saturating_add(1);

@@ -1,8 +1,8 @@
 //! Reviews of hotels: their list, the decisions of operators, and the answers of hotels. `reservations` has the operation with
 //! which guests write them.
 
-use api_types::Review;
-use api_types::{Body, scope};
+use api_types::{Body, Scoped};
+use api_types::{PathId, Review};
 use contracts::search::{
     AnswerReview, AnswerText, ListPendingReviews, ListReviews, ModerateReview, RejectionReason, ReviewPage,
     ReviewPosition,
@@ -11,7 +11,7 @@ use domain::{HotelId, ReviewId};
 use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SignedIn};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query};
+use poem_openapi::param::Query;
 use serde::Serialize;
 
 use super::{Shared, Tag};
@@ -45,11 +45,11 @@ impl Api {
         &self,
         caller: Caller,
         /// The id of the hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")]
+        PathId(hotel): PathId<HotelId>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<Review>>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let list = ("listReviews", hotel);
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
         let request = ListReviews { hotel, after, limit: limit.0.get() as u8 };
@@ -63,7 +63,7 @@ impl Api {
     #[oai(path = "/reviews/pending", method = "get", operation_id = "listPendingReviews")]
     async fn pending(
         &self,
-        #[oai(scope = "scope::HOTEL_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "ListPendingReviews::SCOPE")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<Review>>, ApiError> {
@@ -79,11 +79,9 @@ impl Api {
     #[oai(path = "/reviews/:review_id/publish", method = "post", operation_id = "publishReview")]
     async fn publish(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        /// The review
-        review_id: Path<String>,
+        #[oai(scope = "ModerateReview::SCOPE")] caller: SignedIn,
+        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
     ) -> Result<Json<Review>, ApiError> {
-        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let decided = self.0.call(&caller, ModerateReview { review, rejected_because: None }).await?;
         Ok(Json(Review::from(decided)))
     }
@@ -94,12 +92,10 @@ impl Api {
     #[oai(path = "/reviews/:review_id/reject", method = "post", operation_id = "rejectReview")]
     async fn reject(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        /// The review
-        review_id: Path<String>,
+        #[oai(scope = "ModerateReview::SCOPE")] caller: SignedIn,
+        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
         body: Body<ReviewReject>,
     ) -> Result<Json<Review>, ApiError> {
-        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = ModerateReview { review, rejected_because: Some(body.0.reason) };
         Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
@@ -110,12 +106,10 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "put", operation_id = "answerReview")]
     async fn answer(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        /// The review
-        review_id: Path<String>,
+        #[oai(scope = "AnswerReview::SCOPE")] caller: SignedIn,
+        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
         body: Body<ReviewAnswerUpdate>,
     ) -> Result<Json<Review>, ApiError> {
-        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = AnswerReview { review, text: Some(body.0.text) };
         Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
@@ -126,11 +120,9 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "delete", operation_id = "removeReviewAnswer")]
     async fn remove_answer(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        /// The review
-        review_id: Path<String>,
+        #[oai(scope = "AnswerReview::SCOPE")] caller: SignedIn,
+        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
     ) -> Result<Json<Review>, ApiError> {
-        let review: ReviewId = api_types::id_in_path(&review_id)?;
         Ok(Json(Review::from(self.0.call(&caller, AnswerReview { review, text: None }).await?)))
     }
 }

@@ -1,16 +1,17 @@
 //! A message of the inbox for portals' bookings.
 
 use contracts::channels::{self, Clash, DoubtKind, GuestField, MessageStatus, Problem, StaySummary};
+use domain::{ChannelMessageId, ReservationId, RoomTypeId};
 use poem_openapi::{Enum, Object};
 
-use crate::{Money, Schema, date};
+use crate::{Id, Money, Schema, date};
 
 /// The latest message about a portal's booking.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ChannelMessage {
     /// `msg_…`. A later revision has another.
-    id: String,
+    id: Id<ChannelMessageId>,
     /// A `pending` one is stored, and will be applied.
     status: ChannelMessageStatus,
     /// The portal.
@@ -28,7 +29,7 @@ pub struct ChannelMessage {
     /// The last departure.
     check_out: Option<edge::Date>,
     /// The reservation with the part that could be applied.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The reasons for which it needs staff.
     problems: Vec<ChannelProblem>,
     /// The values that were not understood, while the message is open.
@@ -90,7 +91,7 @@ struct ChannelProblem {
     /// The portal's side, unless the portal has cancelled it.
     channel_stay: Option<ClashingStay>,
     /// For `resembles_import`: the imported reservation that may be this booking. `desk_stay` has its dates and price.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
 }
 
 /// The kind of a problem of a message.
@@ -122,7 +123,7 @@ enum ChannelGuestField {
 #[derive(Object)]
 struct ClashingStay {
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// The date of the first night.
     check_in: edge::Date,
     /// The day after the last night.
@@ -145,7 +146,7 @@ impl From<channels::ChannelMessage> for ChannelMessage {
             cancelled: booking.is_cancelled(),
             doubts: booking.doubts.iter().filter(|_| status.is_open()).map(doubt).collect(),
             booking_amounts: shown(booking.amounts()).into(),
-            id: id.to_string(),
+            id: Id(id),
             status: status.into(),
             channel: booking.channel,
             external_id: booking.id,
@@ -153,7 +154,7 @@ impl From<channels::ChannelMessage> for ChannelMessage {
             guest_name: Some(booking.guest.name).filter(|name| status.is_open() && !name.is_empty()),
             check_in: booking.stays.iter().map(|stay| stay.check_in).min().map(date),
             check_out: booking.stays.iter().map(|stay| stay.check_out).max().map(date),
-            reservation_id: outcome.reservation.map(|id| id.to_string()),
+            reservation_id: outcome.reservation.map(Id),
             problems: outcome.problems.into_iter().map(Into::into).collect(),
             created_at: received_at.into(),
         }
@@ -174,7 +175,7 @@ impl From<Problem> for ChannelProblem {
     fn from(problem: Problem) -> Self {
         let of = |kind| Self { kind, ..Self::default() };
         let stay = |StaySummary { room_type, dates, guests, total }| ClashingStay {
-            room_type_id: room_type.to_string(),
+            room_type_id: Id(room_type),
             check_in: date(dates.check_in()),
             check_out: date(dates.check_out()),
             guests,
@@ -200,7 +201,7 @@ impl From<Problem> for ChannelProblem {
             Problem::Requested => of(ChannelProblemKind::Requested),
             Problem::NotUnderstood => of(ChannelProblemKind::NotUnderstood),
             Problem::Resembles { reservation, stay: imported } => Self {
-                reservation_id: Some(reservation.to_string()),
+                reservation_id: Some(Id(reservation)),
                 desk_stay: Some(stay(imported)),
                 ..of(ChannelProblemKind::ResemblesImport)
             },

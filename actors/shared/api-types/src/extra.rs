@@ -1,8 +1,11 @@
 //! Extras in requests and responses.
 
 use contracts::reservations;
+use domain::ExtraId;
 use edge::ApiError;
 use poem_openapi::Object;
+
+use crate::Id;
 
 /// Reads the query parameter `extras`: ids between commas, each with an optional quantity after a colon, or `none`.
 ///
@@ -25,7 +28,7 @@ pub fn extra_choices(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiEr
 #[oai(skip_serializing_if_is_none)]
 pub struct BookedExtra {
     /// The extra.
-    pub extra_id: String,
+    pub extra_id: Id<ExtraId>,
     /// Its name at the time of booking.
     pub name: String,
     /// The number of items or persons.
@@ -44,7 +47,7 @@ impl BookedExtra {
     /// The extras of a quote; `None` if it has none.
     pub fn of(quote: &reservations::Quote) -> Option<Vec<Self>> {
         let convert = |booked: &domain::BookedExtra| Self {
-            extra_id: booked.extra.id.to_string(),
+            extra_id: Id(booked.extra.id),
             name: booked.extra.name.clone(),
             quantity: booked.quantity,
             date: crate::date(booked.from),

@@ -1,9 +1,9 @@
 //! Price breakdowns.
 
-use domain::{Percent, TaxAmount, TaxKind};
+use domain::{Percent, RoomTypeId, TaxAmount, TaxKind};
 use poem_openapi::Object;
 
-use crate::Schema;
+use crate::{Id, Schema};
 
 /// The price of one night for all rooms.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
@@ -14,7 +14,7 @@ pub struct Nightly {
     pub amount: i64,
     /// The room type of this night, if the guest has moved to another one since.
     #[oai(skip_serializing_if_is_none)]
-    pub room_type_id: Option<String>,
+    pub room_type_id: Option<Id<RoomTypeId>>,
 }
 
 /// A tax or fee.

@@ -3,12 +3,14 @@
 use domain::{DayRestrictions, RatePlanId};
 use poem_openapi::Object;
 
+use crate::Id;
+
 /// The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct RatePlanRestriction {
     /// The rate plan.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// Whether the night is closed for sale.
     pub closed: bool,
     /// The minimum stay of guests who arrive on this day, in nights.
@@ -24,7 +26,7 @@ pub struct RatePlanRestriction {
 impl From<&(RatePlanId, DayRestrictions)> for RatePlanRestriction {
     fn from((plan, own): &(RatePlanId, DayRestrictions)) -> Self {
         Self {
-            rate_plan_id: plan.to_string(),
+            rate_plan_id: Id(*plan),
             closed: own.closed,
             min_stay: own.min_stay.max(1).into(),
             max_stay: own.max_stay.map(u32::from),

@@ -1,16 +1,19 @@
 //! Reviews in requests and responses: guests write them with `reservations`, and `search` lists them.
 
 use contracts::search::{self, ReviewStatus as Status};
+use domain::{HotelId, ReviewId};
 use poem_openapi::{Enum, Object};
+
+use crate::Id;
 
 /// The review of a stay.
 #[derive(Debug, Clone, PartialEq, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Review {
     /// The id.
-    pub id: String,
+    pub id: Id<ReviewId>,
     /// The hotel.
-    pub hotel_id: String,
+    pub hotel_id: Id<HotelId>,
     /// The name of the hotel.
     pub hotel_name: String,
     /// How the guest rates the stay, from 1 to 10.
@@ -61,8 +64,8 @@ impl From<search::Review> for Review {
         };
         let given = |text: String| Some(text).filter(|text| !text.is_empty());
         Self {
-            id: review.id.to_string(),
-            hotel_id: review.hotel.to_string(),
+            id: Id(review.id),
+            hotel_id: Id(review.hotel),
             hotel_name: review.hotel_name,
             score: review.content.rating,
             title: given(review.content.title),

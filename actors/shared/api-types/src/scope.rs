@@ -1,4 +1,5 @@
-//! The scopes that operations name in their documents: `#[oai(scope = "api_types::scope::PROFILE")]`.
+//! The scopes that operations name in their documents: those of their request, `#[oai(scope = "WriteOff::SCOPE")]`, or else a narrower one,
+//! `#[oai(scope = "scope::PROFILE")]`.
 
 use contracts::scope;
 use edge::Scope;
@@ -46,3 +47,27 @@ operation_scopes!(
     BANK_DETAILS_WRITE,
     TEMPLATES_MANAGE
 );
+
+/// Gives each request the scopes that its contract declares.
+pub trait Scoped: protocol::FixedAccess {
+    const SCOPE: RequestScope = RequestScope(Self::ACCESS.scopes);
+}
+
+impl<M: protocol::FixedAccess> Scoped for M {}
+
+/// The scopes of an access rule. The documents begin with the narrowest of them.
+#[derive(Debug, Clone, Copy)]
+pub struct RequestScope(&'static [&'static str]);
+
+impl poem_openapi::OAuthScopes for RequestScope {
+    fn meta() -> Vec<poem_openapi::registry::MetaOAuthScope> {
+        Vec::new()
+    }
+
+    /// As for [`edge::AnyScope`].
+    fn name(&self) -> &'static str {
+        let is_wider =
+            |held: &str| self.0.iter().any(|other| *other != held && scope::TABLE.covers(held, other));
+        Vec::from_iter(self.0.iter().copied().filter(|held| !is_wider(held))).join(" ").leak()
+    }
+}

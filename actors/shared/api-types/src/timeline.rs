@@ -1,7 +1,10 @@
 //! Timelines of resources.
 
+use domain::StayId;
 use poem_openapi::Object;
 use protocol::Timestamp;
+
+use crate::Id;
 
 /// An event in the history of a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
@@ -12,7 +15,7 @@ pub struct TimelineEntry {
     pub what: String,
     /// Of a reservation: the room, if it happened to one of several.
     #[oai(skip_serializing_if_is_none)]
-    pub stay_id: Option<String>,
+    pub stay_id: Option<Id<StayId>>,
 }
 
 impl TimelineEntry {

@@ -1,7 +1,9 @@
 //! Accounts in requests and responses.
 
+use api_types::Id;
 use contracts::ALL_HOTELS;
 use contracts::users::{Account, AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName};
+use domain::UserId;
 use input::{Input, Text};
 use poem_openapi::Object;
 use use_cases::accounts::NewAccount;
@@ -32,7 +34,7 @@ pub(super) struct Registration {
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct User {
     /// `usr_…`
-    pub id: String,
+    pub id: Id<UserId>,
     /// The email address
     pub email: String,
     /// Whether the email address is verified
@@ -115,7 +117,7 @@ pub(super) struct PasswordResetConfirm {
 impl From<Account> for User {
     fn from(account: Account) -> Self {
         Self {
-            id: account.id.to_string(),
+            id: Id(account.id),
             email: account.email,
             email_verified: account.verified,
             name: account.name,

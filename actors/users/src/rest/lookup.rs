@@ -1,11 +1,11 @@
 //! `GET /v1/users/{user_id}`.
 
-use api_types::scope;
+use api_types::{PathId, scope};
 use contracts::users::GetAccount;
+use domain::UserId;
 use edge::{ApiError, SignedIn, WithETag};
 use group::Client;
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
 
 use super::{Tag, User, failed};
 
@@ -24,9 +24,9 @@ impl LookupApi {
         &self,
         #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
         /// The account's id
-        user_id: Path<String>,
+        #[oai(name = "user_id")]
+        PathId(user): PathId<UserId>,
     ) -> Result<WithETag<User>, ApiError> {
-        let user = user_id.0.parse().map_err(|_| ApiError::not_found("There is no account with this id."))?;
         let account = self.client.call(&caller.call(), GetAccount { user }).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))
     }

@@ -6,10 +6,9 @@ use api_types::{Body, scope};
 use contracts::users::{AccountEmail, ResetSecondFactor, Roles, SetRoles, check_hotel_ids};
 use contracts::{ALL_HOTELS, HotelRole};
 use domain::HotelId;
-use edge::{ApiError, IfMatch, NoContent, SignedIn, WithETag};
+use edge::{ApiError, Expected, NoContent, SignedIn, WithETag};
 use input::{Code, Faults, Input, List, Text};
 use poem_openapi::OpenApi;
-use poem_openapi::param::Header;
 
 use super::{Tag, User, failed};
 
@@ -60,10 +59,9 @@ impl RolesApi {
     async fn set_roles(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
         grant: Body<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
         let UserRolesUpdate { email, administrator, hotel_ids, role } = grant.0;
         let all_hotels = hotel_ids == [ALL_HOTELS];
         let hotels: Vec<HotelId> = hotel_ids.iter().filter_map(|id| id.parse().ok()).collect();

@@ -1,16 +1,16 @@
 //! Operations on the staff of a hotel.
 
-use api_types::{Body, Creation, Schema, scope};
+use api_types::{Body, Creation, Id, PathId, Schema, Scoped, scope};
 use contracts::HotelRole;
 use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, NewInvitation, PersonName, RemoveStaff, RevokeInvitation,
     SetStaffName, SetStaffRole, check_email,
 };
-use domain::HotelId;
-use edge::{ApiError, IfMatch, Json, NoContent, SignedIn, Unchecked};
+use domain::{HotelId, UserId};
+use edge::{ApiError, Expected, Json, NoContent, SignedIn, Unchecked};
 use group::Client;
 use input::Input;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
 
 use super::{Tag, failed};
@@ -31,7 +31,7 @@ struct StaffMemberUpdate {
 #[derive(Debug, Clone, Object)]
 struct StaffMember {
     /// The user
-    user_id: String,
+    user_id: Id<UserId>,
     /// The name that the hotel keeps
     name: String,
     /// The email address
@@ -46,7 +46,7 @@ struct StaffMember {
 #[derive(Debug, Clone, Object)]
 struct StaffName {
     /// The user, as in the member `by` of postings
-    user_id: String,
+    user_id: Id<UserId>,
     /// The name
     name: String,
 }
@@ -109,14 +109,12 @@ impl StaffApi {
     #[oai(path = "/hotels/:hotel_id/staff", method = "get", operation_id = "getStaff")]
     async fn list(
         &self,
-        #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListStaff::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<Staff>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
         let member = |member: contracts::users::StaffMember| StaffMember {
-            user_id: member.user.to_string(),
+            user_id: Id(member.user),
             name: member.name,
             email: member.email,
             two_step: member.two_step,
@@ -128,7 +126,7 @@ impl StaffApi {
             names: staff
                 .names
                 .into_iter()
-                .map(|(user, name)| StaffName { user_id: user.to_string(), name })
+                .map(|(user, name)| StaffName { user_id: Id(user), name })
                 .collect(),
         }))
     }
@@ -139,12 +137,11 @@ impl StaffApi {
     #[oai(path = "/hotels/:hotel_id/invitations", method = "post", operation_id = "inviteStaff")]
     async fn invite(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "InviteStaff::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<NewInvitation>,
     ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
-        let hotel = api_types::hotel_in_path(&self.client, &caller.call(), &hotel_id).await?;
+        let hotel = api_types::hotel_in_path(&self.client, &caller.call(), hotel).await?;
         let NewInvitation { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.clone(), role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
@@ -163,13 +160,12 @@ impl StaffApi {
     async fn get_invitation(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,
     ) -> Result<Json<Invitation>, ApiError> {
-        let sent = self.invitation(&caller, api_types::id_in_path(&hotel_id)?, &email).await?;
+        let sent = self.invitation(&caller, hotel, &email).await?;
         sent.map(|sent| Json(sent.into())).ok_or_else(|| ApiError::not_found("This address is not invited."))
     }
 
@@ -181,9 +177,8 @@ impl StaffApi {
     async fn accept(
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
     ) -> Result<NoContent, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
         self.client.call(&caller.call(), AcceptInvitations { expect }).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -195,14 +190,10 @@ impl StaffApi {
     #[oai(path = "/hotels/:hotel_id/staff/:user_id", method = "delete", operation_id = "removeStaffMember")]
     async fn remove(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The user
-        user_id: Path<String>,
+        #[oai(scope = "RemoveStaff::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let user = api_types::id_in_path(&user_id)?;
         self.client.call(&caller.call(), RemoveStaff { hotel, user }).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -213,15 +204,11 @@ impl StaffApi {
     #[oai(path = "/hotels/:hotel_id/staff/:user_id", method = "patch", operation_id = "updateStaffMember")]
     async fn update(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The user
-        user_id: Path<String>,
+        #[oai(scope = "SetStaffRole::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
         change: Unchecked<Creation<StaffMemberUpdate>, true>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let user = api_types::id_in_path(&user_id)?;
         let StaffMemberUpdate { role } = input::read(&change.0).map_err(api_types::invalid)?;
         let request = SetStaffRole { hotel, user, role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
@@ -236,15 +223,11 @@ impl StaffApi {
     #[oai(path = "/hotels/:hotel_id/staff/:user_id/name", method = "put", operation_id = "setStaffName")]
     async fn set_name(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The user
-        user_id: Path<String>,
+        #[oai(scope = "SetStaffName::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
         new: Body<StaffNameCreate>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let user = api_types::id_in_path(&user_id)?;
         let request = SetStaffName { hotel, user, name: new.0.name };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
@@ -260,14 +243,12 @@ impl StaffApi {
     )]
     async fn revoke(
         &self,
-        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "RevokeInvitation::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         if check_email(&email).is_err() {
             return Err(ApiError::not_found("This is not an email address."));
         }

@@ -1,9 +1,9 @@
 //! The REST types of a mapping and its preview.
 
-use api_types::Schema;
+use api_types::{Id, Schema};
 use contracts::channels::Mapping;
 use contracts::reservations::{BookingPreview, DoubtfulPair};
-use domain::Hotel;
+use domain::{Hotel, ReservationId};
 use edge::Date;
 use input::{Code, Faults, Input};
 use poem_openapi::Object;
@@ -75,7 +75,7 @@ struct ChannelPreviewPair {
     /// The id of the booking there.
     external_id: String,
     /// The imported reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
 }
 
 impl From<BookingPreview> for ChannelPreviewBookings {
@@ -83,7 +83,7 @@ impl From<BookingPreview> for ChannelPreviewBookings {
         let pair = |pair: DoubtfulPair| ChannelPreviewPair {
             channel: pair.channel,
             external_id: pair.id,
-            reservation_id: pair.reservation.to_string(),
+            reservation_id: Id(pair.reservation),
         };
         Self {
             new_count: preview.new,

@@ -1,9 +1,10 @@
 //! The report of adjustments by person.
 
-use api_types::{Balance, scope};
+use api_types::{Balance, Id, PathId, Scoped, scope};
 use contracts::reservations::{ListAdjustments, ListedAdjustment, Origin};
+use domain::{CompanyId, HotelId, ReservationId};
 use edge::{ApiError, Csv, Cursor, Json, Limit, Page, SignedIn};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use use_cases::books::{self, Wanted};
 
@@ -34,9 +35,9 @@ struct Adjustment {
     /// The reason that staff has given.
     reason: Option<String>,
     /// Its reservation.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The company whose account has it.
-    company_id: Option<String>,
+    company_id: Option<Id<CompanyId>>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Books")]
@@ -48,9 +49,8 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListAdjustments::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -61,7 +61,7 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Adjustment>>, ApiError> {
-        let Wanted { hotel, days, .. } = wanted(&hotel_id, from.0, to.0, None)?;
+        let Wanted { hotel, days, .. } = wanted(hotel, from.0, to.0, None)?;
         let call = caller.call();
         let cursors = self.0.cursors.of(&caller);
         let list = ("listAdjustments", hotel, days, by.0.clone());
@@ -80,9 +80,9 @@ impl Api {
             currency: currency.to_string(),
             list_total: adjustment.list_total.map(|total| Balance::new(total, currency)),
             reason: adjustment.reason,
-            reservation_id: origin.reservation().map(|id| id.to_string()),
+            reservation_id: origin.reservation().map(Id),
             company_id: match origin {
-                Origin::CompanyPayment(company, _) => Some(company.to_string()),
+                Origin::CompanyPayment(company, _) => Some(Id(company)),
                 _ => None,
             },
         };
@@ -97,8 +97,7 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -110,7 +109,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        let wanted = wanted(hotel, from.0, to.0, accept_language.0.as_deref())?;
         let file = books::adjustments(&self.0.client, &caller.call(), wanted, by.0).await;
         let (name, bytes) = file.map_err(api_types::failed)?;
         Ok(Csv { name, bytes })

@@ -1,8 +1,8 @@
 //! Operations on the balances of the books: the trial balance and the ledgers.
 
-use api_types::{Balance, scope};
+use api_types::{Balance, Id, PathId, Scoped};
 use contracts::reservations::{self, Balances, GetBalances, LedgerAccount};
-use domain::{Date, ReservationId};
+use domain::{CompanyId, Date, HotelId, ReservationId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -30,9 +30,9 @@ struct TrialBalance {
 #[oai(skip_serializing_if_is_none)]
 struct LedgerBalance {
     /// In the ledgers `deposits` and `guests`.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// In the ledger `companies`, which includes portals and agents.
-    company_id: Option<String>,
+    company_id: Option<Id<CompanyId>>,
     /// The present name of that company.
     company_name: Option<String>,
     /// Positive if it is owed to the hotel. A deposit is negative.
@@ -50,13 +50,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/trial-balance", method = "get", operation_id = "getTrialBalance")]
     async fn trial_balance(
         &self,
-        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetBalances::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The day at whose end the balances are taken; by default the open day so far
         date: Parameter<Option<edge::Date>>,
     ) -> Result<Json<TrialBalance>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let date = day(date.0);
         let call = caller.call();
         let request = GetBalances { hotel, date, ledger: None, after: None, limit: 1 };
@@ -80,9 +78,8 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/ledgers/:ledger", method = "get", operation_id = "listLedgerBalances")]
     async fn ledger(
         &self,
-        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetBalances::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// `deposits`, `guests` or `companies`, which also has portals and agents
         ledger: Path<String>,
         /// The day at whose end the balances are taken; by default the open day so far
@@ -90,7 +87,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<LedgerBalance>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let date = day(date.0);
         let call = caller.call();
         let name = ledger.0.as_str();
@@ -113,11 +109,11 @@ impl Api {
         let settings = self.0.hotel(&call, hotel).await?.accounting;
         let item = |reservation: Option<ReservationId>, parts: &[reservations::JournalPosting]| {
             let accounts = JournalPosting::all(parts, &settings);
-            let company_id = accounts.first().and_then(|first| first.company_id.clone());
-            let company = found.companies.iter().find(|(id, _)| Some(id.to_string()) == company_id);
+            let company_id = accounts.first().and_then(|first| first.company_id);
+            let company = found.companies.iter().find(|(id, _)| Some(Id(*id)) == company_id);
             let sum = parts.iter().fold(0_i64, |sum, part| sum.wrapping_add(part.amount));
             LedgerBalance {
-                reservation_id: reservation.map(|id| id.to_string()),
+                reservation_id: reservation.map(Id),
                 company_name: company.map(|(_, name)| name.clone()),
                 company_id,
                 balance: Balance::new(sum, found.books.currency),

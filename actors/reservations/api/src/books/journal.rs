@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use api_types::scope;
+use api_types::{Id, PathId, Scoped, scope};
 use contracts::reservations::{DaySeal, GetJournal, ListClosedDays, Nights};
 use data_encoding::HEXLOWER;
-use domain::Date;
+use domain::{Date, HotelId, ReservationId};
 use edge::{ApiError, Cursor, Json, Page, SignedIn};
 use language::Locale;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::journal::entry_id;
 use use_cases::books::{self, Download, Format, Wanted};
@@ -35,7 +35,7 @@ struct JournalEntry {
     /// The reason for it. The guide Books explains each.
     kind: String,
     /// The reservation that it comes from.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The sale without a booking that it comes from.
     sale_number: Option<u32>,
     /// The currency of its amounts (ISO 4217).
@@ -81,9 +81,8 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetJournal::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -96,7 +95,7 @@ impl Api {
         limit: Parameter<Option<u32>>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<JournalEntry>>, ApiError> {
-        let Wanted { hotel, days, .. } = wanted(&hotel_id, from.0, to.0, None)?;
+        let Wanted { hotel, days, .. } = wanted(hotel, from.0, to.0, None)?;
         let call = caller.call();
         let cursors = self.0.cursors.of(&caller);
         let list = ("listJournalEntries", hotel, days, preview.0);
@@ -109,7 +108,7 @@ impl Api {
             id: entry_id(hotel, entry),
             date: api_types::date(entry.date),
             kind: entry.kind().to_owned(),
-            reservation_id: entry.origin.reservation().map(|id| id.to_string()),
+            reservation_id: entry.origin.reservation().map(Id),
             sale_number: entry.origin.sale(),
             currency: page.books.currency.to_string(),
             postings: JournalPosting::all(&entry.postings, &settings),
@@ -125,8 +124,7 @@ impl Api {
     async fn csv(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -135,7 +133,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Table, ApiError> {
-        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        let wanted = wanted(hotel, from.0, to.0, accept_language.0.as_deref())?;
         self.file(&caller, wanted, Format::Csv).await.map(Table)
     }
 
@@ -146,14 +144,13 @@ impl Api {
     async fn beancount(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
         to: Parameter<edge::Date>,
     ) -> Result<TextFile, ApiError> {
-        self.file(&caller, wanted(&hotel_id, from.0, to.0, None)?, Format::Beancount).await.map(TextFile)
+        self.file(&caller, wanted(hotel, from.0, to.0, None)?, Format::Beancount).await.map(TextFile)
     }
 
     /// Get the journal as a DATEV batch
@@ -163,14 +160,13 @@ impl Api {
     async fn datev(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
         to: Parameter<edge::Date>,
     ) -> Result<Table, ApiError> {
-        self.file(&caller, wanted(&hotel_id, from.0, to.0, None)?, Format::Datev).await.map(Table)
+        self.file(&caller, wanted(hotel, from.0, to.0, None)?, Format::Datev).await.map(Table)
     }
 
     /// Get the state of the books
@@ -179,15 +175,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/books", method = "get", operation_id = "getBooks")]
     async fn books(
         &self,
-        #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListClosedDays::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first of the closed days; by default 30 days before `to`
         from: Parameter<Option<edge::Date>>,
         /// The last of the closed days; by default the last that is closed
         to: Parameter<Option<edge::Date>>,
     ) -> Result<Json<Books>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let call = caller.call();
         let from = from.0.map(api_types::contract_date);
         let to = match to.0 {
@@ -224,8 +218,7 @@ impl Api {
     async fn archive(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -237,7 +230,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Archive, ApiError> {
-        let wanted = wanted(&hotel_id, from.0, to.0, accept_language.0.as_deref())?;
+        let wanted = wanted(hotel, from.0, to.0, accept_language.0.as_deref())?;
         let client = &self.0.client;
         let call = caller.call();
         let invoices = InvoiceWriter { client: client.clone(), credentials: Arc::clone(&self.0.credentials) };
@@ -253,16 +246,12 @@ impl Api {
 }
 
 pub(super) fn wanted(
-    hotel: &str,
+    hotel: HotelId,
     from: edge::Date,
     to: edge::Date,
     languages: Option<&str>,
 ) -> Result<Wanted, ApiError> {
     let days = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
     api_types::check_period(Some(from), Some(to))?;
-    Ok(Wanted {
-        hotel: api_types::id_in_path(hotel)?,
-        days,
-        locale: Locale::accepted(languages.unwrap_or_default()),
-    })
+    Ok(Wanted { hotel, days, locale: Locale::accepted(languages.unwrap_or_default()) })
 }

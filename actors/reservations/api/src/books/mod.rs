@@ -5,8 +5,9 @@ pub(crate) mod balances;
 mod files;
 pub(crate) mod journal;
 
+use api_types::Id;
 use contracts::reservations::{self, LedgerAccount};
-use domain::{Accounting, Percent};
+use domain::{Accounting, CompanyId, Percent};
 use poem_openapi::Object;
 
 pub use self::files::InvoiceWriter;
@@ -22,7 +23,7 @@ struct JournalPosting {
     /// The rate of a tax. For revenue and deposits, that of their VAT.
     tax_percent: Option<f64>,
     /// With the account `companies`, which includes portals and agents.
-    company_id: Option<String>,
+    company_id: Option<Id<CompanyId>>,
     /// By the hotel's present `accounting`.
     account_number: Option<String>,
 }
@@ -30,7 +31,7 @@ struct JournalPosting {
 impl JournalPosting {
     fn new(posting: &reservations::JournalPosting, settings: &Accounting) -> Self {
         let company_id = match &posting.account {
-            LedgerAccount::Company { company: id } => Some(id.to_string()),
+            LedgerAccount::Company { company: id } => Some(Id(*id)),
             _ => None,
         };
         let account = posting.account_name();

@@ -1,6 +1,6 @@
 //! Operations on the account of a company.
 
-use api_types::{Body, PaymentMethodCode, contract_date, id_in_path, scope};
+use api_types::{Body, PathId, PaymentMethodCode, Scoped, contract_date, scope};
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyInvoiceCreate, CompanyPaymentCreate,
     CompanyTransfer, CompanyWriteOffCreate, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
@@ -106,14 +106,11 @@ impl Api {
     )]
     async fn invoice(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "InvoiceCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         new: Body<CompanyInvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let CompanyInvoiceCreate { until, reservation_id } = new.0;
         let request = InvoiceCompany {
             hotel,
@@ -138,14 +135,12 @@ impl Api {
     async fn pay(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         new: Body<CompanyPaymentCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let CompanyPaymentCreate { transfer, invoice_ids } = new.0;
-        self.record(&caller.call(), ids(&hotel_id, &company_id)?, transfer, invoice_ids).await
+        self.record(&caller.call(), (hotel, company), transfer, invoice_ids).await
     }
 
     /// Record a refund to a company
@@ -159,14 +154,12 @@ impl Api {
     async fn refund(
         &self,
         #[oai(scope = "BILLING_AND_REFUNDS")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         new: Body<CompanyRefundCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let transfer = CompanyTransfer { amount: -new.0.transfer.amount, ..new.0.transfer };
-        self.record(&caller.call(), ids(&hotel_id, &company_id)?, transfer, Vec::new()).await
+        self.record(&caller.call(), (hotel, company), transfer, Vec::new()).await
     }
 
     /// Settle reservations with a portal or an agent
@@ -181,14 +174,11 @@ impl Api {
     )]
     async fn settle(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "SettleBookings::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         new: Body<CompanySettlementCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let CompanySettlementCreate { reservation_ids, payout } = new.0;
         let mut request = SettleBookings { hotel, company, reservations: reservation_ids, payout: None };
         if let Some(CompanyPayoutCreate { transfer, pay_out }) = payout {
@@ -214,13 +204,10 @@ impl Api {
     async fn write_off(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         new: Body<CompanyWriteOffCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let request = new.0.command(hotel, company, self.0.hotel(&caller.call(), hotel).await?.currency);
         Ok(posted(hotel, self.0.call(&caller.call(), request).await?))
     }
@@ -235,15 +222,12 @@ impl Api {
     )]
     async fn entry(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "GetAccountEntry::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let request = GetAccountEntry { hotel, company, entry: entry_number.0 };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
@@ -259,16 +243,13 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "ReverseCompanyPayment::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
         why: Body<CompanyEntryReverse>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let request = ReverseCompanyPayment { hotel, company, entry: entry_number.0, reason: why.0.reason };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
@@ -283,16 +264,13 @@ impl Api {
     )]
     async fn allocate(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "AllocateCompanyPayment::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
         wanted: Body<CompanyPaymentAllocate>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let invoices = wanted.0.invoice_ids;
         let request = AllocateCompanyPayment { hotel, company, entry: entry_number.0, invoices };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
@@ -308,13 +286,10 @@ impl Api {
     )]
     async fn account(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "GetAccount::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
     ) -> Result<Json<CompanyAccount>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         Ok(Json(self.0.call(&caller.call(), GetAccount { hotel, company }).await?.into()))
     }
 
@@ -328,17 +303,14 @@ impl Api {
     )]
     async fn statement(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "GetStatement::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         /// The first date
         from: Parameter<edge::Date>,
         /// The last date, included; at most 731 days later
         to: Parameter<edge::Date>,
     ) -> Result<Json<CompanyStatement>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
         let statement = self.0.call(&caller.call(), GetStatement { hotel, company, period }).await?;
         Ok(Json(CompanyStatement::new(period, statement)))
@@ -355,17 +327,14 @@ impl Api {
     )]
     async fn commission(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "GetCommission::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         /// The first date
         from: Parameter<edge::Date>,
         /// The last date, included; at most 731 days later
         to: Parameter<edge::Date>,
     ) -> Result<Json<CompanyCommission>, ApiError> {
-        let (hotel, company) = ids(&hotel_id, &company_id)?;
         let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
         let found = self.0.call(&caller.call(), GetCommission { hotel, company, period }).await?;
         Ok(Json(CompanyCommission::new(period, &found)))
@@ -381,19 +350,14 @@ impl Api {
     )]
     async fn receivables(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetReceivables::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<ReceivablesReport>, ApiError> {
-        Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel: id_in_path(&hotel_id)? }).await?.into()))
+        Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel }).await?.into()))
     }
 }
 
 fn posted(hotel: HotelId, entry: AccountEntry) -> CreatedUnversioned<CompanyEntry> {
     let location = format!("/v1/hotels/{hotel}/companies/{}/entries/{}", entry.company, entry.number);
     CreatedUnversioned { location, value: entry.into() }
-}
-
-fn ids(hotel: &str, company: &str) -> Result<(HotelId, CompanyId), ApiError> {
-    Ok((id_in_path(hotel)?, id_in_path(company)?))
 }

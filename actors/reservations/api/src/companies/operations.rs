@@ -1,19 +1,19 @@
 //! Operations on companies, and on the company of a reservation.
 
-use api_types::{Body, Schema, Update, id_in_path, scope};
+use api_types::{Body, PathId, Schema, Scoped, Update, scope};
 use contracts::reservations::{
     Company, CompanyDetails, CompanyPays, CreateCompany, GetCompany, ListCompanies, SetCompany, UpdateCompany,
 };
-use domain::{CompanyId, HotelId};
+use domain::{CompanyId, HotelId, ReservationId};
 use edge::{
-    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
+    ApiError, Created, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
 use input::{Faults, Input};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -64,12 +64,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/companies", method = "post", operation_id = "createCompany")]
     async fn create(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "CreateCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<CompanyBody>,
     ) -> Result<Created<Schema<CompanyBody>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let details = new.0.details;
         let company = self.0.call(&caller.call(), CreateCompany { hotel, details }).await?;
         let location = format!("/v1/hotels/{}/companies/{}", company.hotel, company.id);
@@ -83,14 +81,13 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only if changed at or after this instant
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<CompanyBody>>>, ApiError> {
-        let mut found = self.0.call(&caller.call(), ListCompanies { hotel: id_in_path(&hotel_id)? }).await?;
+        let mut found = self.0.call(&caller.call(), ListCompanies { hotel }).await?;
         found.retain(|company| updated_since.0.is_none_or(|since| company.updated_at >= since.into()));
         Ok(Json(paging.page(&self.0.cursors, limit.0, found, |company| company.id)?.map(body)))
     }
@@ -102,12 +99,10 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
-        let request = GetCompany { hotel: id_in_path(&hotel_id)?, company: id_in_path(&company_id)? };
+        let request = GetCompany { hotel, company };
         self.0.call(&caller.call(), request).await.map(with_etag)
     }
 
@@ -118,18 +113,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/companies/:company_id", method = "patch", operation_id = "updateCompany")]
     async fn update(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The company
-        company_id: Path<String>,
+        #[oai(scope = "UpdateCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
         change: Unchecked<Update<CompanyBody>, true>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
-        let company = id_in_path(&company_id)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&call, GetCompany { hotel, company }).await?;
         let mut details = found.details;
         let mut faults = Faults::default();
@@ -151,14 +141,11 @@ impl Api {
     )]
     async fn set(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SetCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<ReservationCompanyCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = id_in_path(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let ReservationCompanyCreate { company_id, pays } = new.0;
         let request = SetCompany { reservation, company: Some(company_id), pays, expect };
         let changed = self.0.call(&caller.call(), request).await?;
@@ -176,13 +163,10 @@ impl Api {
     )]
     async fn remove(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SetCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = id_in_path(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         self.0.call(&caller.call(), SetCompany { reservation, company: None, pays: None, expect }).await?;
         Ok(NoContent)
     }

@@ -1,11 +1,11 @@
 //! The account of a company in responses.
 
-use api_types::{Balance, Money, PaymentMethodCode, Schema, date};
+use api_types::{Balance, Id, Money, PaymentMethodCode, Schema, date};
 use contracts::reservations::{
     Account, AccountEntry, AccountItem, Ages, Allocation, BookingCommission, BookingItem, Commission,
     Company, EntryKind, Nights, Receivables, Statement, Uninvoiced, WriteOffKind,
 };
-use domain::Currency;
+use domain::{CompanyId, Currency, InvoiceId, ReservationId};
 use poem_openapi::{Enum, Object};
 
 /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
@@ -42,7 +42,7 @@ pub(super) struct CompanyEntry {
     /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
     open: Balance,
     /// The invoice or the credit note.
-    invoice_id: Option<String>,
+    invoice_id: Option<Id<InvoiceId>>,
     /// The number of that document.
     invoice_number: Option<String>,
     /// The date by which an invoice is to be paid.
@@ -76,7 +76,7 @@ struct CompanyAllocation {
     /// The other entry.
     entry_number: u32,
     /// The invoice; absent if neither entry is one.
-    invoice_id: Option<String>,
+    invoice_id: Option<Id<InvoiceId>>,
     /// The part, in minor units of the entry's currency.
     amount: i64,
 }
@@ -123,7 +123,7 @@ pub(super) struct CompanyAccount {
 #[derive(Object)]
 struct CompanyReservationItem {
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The amount that the portal collects. It is negative if that has fallen since a settlement.
     collected: Balance,
     /// The commission that the hotel owes.
@@ -133,7 +133,7 @@ struct CompanyReservationItem {
 impl CompanyReservationItem {
     fn new(item: &BookingItem, currency: Currency) -> Self {
         Self {
-            reservation_id: item.reservation.to_string(),
+            reservation_id: Id(item.reservation),
             collected: Balance::new(item.collected, currency),
             commission: Balance::new(item.commission, currency),
         }
@@ -144,7 +144,7 @@ impl CompanyReservationItem {
 #[derive(Object)]
 struct UninvoicedReservation {
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The date of the first charge.
     from: edge::Date,
     /// The date of the last charge.
@@ -168,7 +168,7 @@ pub(super) struct ReceivablesReport {
 #[derive(Object)]
 struct CompanyReceivables {
     /// The company.
-    company_id: String,
+    company_id: Id<CompanyId>,
     /// Its name.
     name: String,
     /// Its open items by age.
@@ -211,7 +211,7 @@ pub(super) struct CompanyCommission {
 #[derive(Object)]
 struct ReservationCommission {
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The number of room nights.
     room_night_count: u32,
     /// Their price without meals and taxes, and after discounts.
@@ -242,7 +242,7 @@ impl From<AccountEntry> for CompanyEntry {
             if let AccountItem::WriteOff { kind, .. } = entry.item { Some(kind.into()) } else { None };
         let allocation = |one: &Allocation| CompanyAllocation {
             entry_number: one.entry,
-            invoice_id: one.invoice.as_ref().map(|invoice| invoice.id.to_string()),
+            invoice_id: one.invoice.as_ref().map(|invoice| Id(invoice.id)),
             amount: one.amount,
         };
         Self {
@@ -263,7 +263,7 @@ impl From<AccountEntry> for CompanyEntry {
             amount: entry.amount,
             currency: currency.to_string(),
             open: Balance::new(entry.open(), currency),
-            invoice_id: entry.document().map(|document| document.id.to_string()),
+            invoice_id: entry.document().map(|document| Id(document.id)),
             invoice_number: entry.document().map(|document| document.number.clone()),
             due_on: entry.due_on().map(date),
             payment_method,
@@ -314,7 +314,7 @@ impl From<Account> for CompanyAccount {
             unsettled_total,
         } = account;
         let reservation = |one: Uninvoiced| UninvoicedReservation {
-            reservation_id: one.reservation.to_string(),
+            reservation_id: Id(one.reservation),
             from: date(one.dates.0),
             to: date(one.dates.1),
             total: Balance::new(one.amount, currency),
@@ -337,7 +337,7 @@ impl From<Account> for CompanyAccount {
 impl From<Receivables> for ReceivablesReport {
     fn from(Receivables { today, currency, total, companies }: Receivables) -> Self {
         let one = |(company, ages): (Company, Ages)| CompanyReceivables {
-            company_id: company.id.to_string(),
+            company_id: Id(company.id),
             name: company.details.name,
             ages: OpenAmounts::new(ages, currency),
         };
@@ -365,7 +365,7 @@ impl CompanyCommission {
     pub fn new(period: Nights, found: &Commission) -> Self {
         let balance = |amount| Balance::new(amount, found.currency);
         let reservation = |one: &BookingCommission| ReservationCommission {
-            reservation_id: one.reservation.to_string(),
+            reservation_id: Id(one.reservation),
             room_night_count: one.room_nights,
             room_revenue: balance(one.room_revenue),
             commission_percent: one.percent.to_f64(),

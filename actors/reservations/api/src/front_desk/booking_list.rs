@@ -1,10 +1,10 @@
 //! The reservations of a hotel: a new one by staff, and the list of all, as pages or as one file.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, Scoped, scope};
 use contracts::reservations::{BookingFilter, DateType, ListHotelReservations, Position, Status};
 use domain::HotelId;
 use edge::{ApiError, Created, Csv, Cursor, Json, Limit, Page, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Enum, OpenApi};
 
 use super::staff_bookings::{DeskReservationCreate, book};
@@ -36,11 +36,10 @@ impl Api {
     async fn book(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let booked = book(&self.0, &caller, api_types::id_in_path(&hotel_id)?, new.0).await?;
+        let booked = book(&self.0, &caller, hotel, new.0).await?;
         let location = format!("/v1/reservations/{}", booked.id);
         let version = booked.version.into();
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
@@ -53,9 +52,8 @@ impl Api {
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListHotelReservations::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
         date_type: Parameter<Option<BookingDateType>>,
         /// The first date
@@ -78,7 +76,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
         let filter = BookingFilter { updated_since: updated_since.0.map(Into::into), ..filter };
         let call = caller.call();
@@ -104,8 +101,7 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
         date_type: Parameter<Option<BookingDateType>>,
         /// The first date
@@ -124,7 +120,6 @@ impl Api {
         #[oai(validator(max_length = 64))]
         block_id: Parameter<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
         let file = spreadsheets::bookings::csv(&self.0.client, &caller.call(), hotel, &filter, None).await;
         let (name, text) = file.map_err(api_types::failed)?;

@@ -1,17 +1,17 @@
 //! Check-in, check-out, no-show, and undoing them: for one stay, or for all stays of a reservation for which it is possible.
 
-use api_types::{OptionalBody, scope};
+use api_types::{OptionalBody, PathId, scope};
 use contracts::reservations::{
     CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, Reservation, RoomWarning, Status, Undo,
 };
-use domain::{Money, ReservationId};
-use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use domain::{Money, ReservationId, StayId};
+use edge::{ApiError, Expected, SignedIn, WithETag};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use crate::reservation::response::{ReservationResponse, Warning};
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -36,11 +36,10 @@ impl Api {
     async fn check_in(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.arrive(&caller, (&reservation_id.0, None), if_match.0.as_ref()).await
+        self.arrive(&caller, (reservation, None), expect).await
     }
 
     /// Check a guest out
@@ -54,15 +53,14 @@ impl Api {
     async fn check_out(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
         departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.depart(&caller, (&reservation_id.0, None), if_match.0.as_ref(), dry_run.0, departure.0).await
+        self.depart(&caller, (reservation, None), expect, dry_run.0, departure.0).await
     }
 
     /// Mark a reservation as a no-show
@@ -73,11 +71,10 @@ impl Api {
     async fn no_show(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.miss(&caller, (&reservation_id.0, None), if_match.0.as_ref()).await
+        self.miss(&caller, (reservation, None), expect).await
     }
 
     /// Undo a check-in
@@ -87,11 +84,10 @@ impl Api {
     async fn undo_check_in(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::CheckIn).await
+        self.undo(&caller, (reservation, None), expect, DeskAction::CheckIn).await
     }
 
     /// Undo a check-out
@@ -102,11 +98,10 @@ impl Api {
     async fn undo_check_out(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::CheckOut).await
+        self.undo(&caller, (reservation, None), expect, DeskAction::CheckOut).await
     }
 
     /// Undo a no-show
@@ -117,11 +112,10 @@ impl Api {
     async fn undo_no_show(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::NoShow).await
+        self.undo(&caller, (reservation, None), expect, DeskAction::NoShow).await
     }
 
     /// Check one room in
@@ -135,13 +129,13 @@ impl Api {
     async fn check_in_stay(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.arrive(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref()).await
+        self.arrive(&caller, (reservation, Some(stay)), expect).await
     }
 
     /// Check one room out
@@ -156,24 +150,17 @@ impl Api {
     async fn check_out_stay(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
         departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.depart(
-            &caller,
-            (&reservation_id.0, Some(&stay_id.0)),
-            if_match.0.as_ref(),
-            dry_run.0,
-            departure.0,
-        )
-        .await
+        self.depart(&caller, (reservation, Some(stay)), expect, dry_run.0, departure.0).await
     }
 
     /// Mark one room as a no-show
@@ -187,13 +174,13 @@ impl Api {
     async fn no_show_stay(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.miss(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref()).await
+        self.miss(&caller, (reservation, Some(stay)), expect).await
     }
 
     /// Undo the check-in of one room
@@ -207,14 +194,13 @@ impl Api {
     async fn undo_stay_check_in(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::CheckIn)
-            .await
+        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckIn).await
     }
 
     /// Undo the check-out of one room
@@ -229,14 +215,13 @@ impl Api {
     async fn undo_stay_check_out(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::CheckOut)
-            .await
+        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckOut).await
     }
 
     /// Undo the no-show of one room
@@ -251,38 +236,32 @@ impl Api {
     async fn undo_stay_no_show(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::NoShow)
-            .await
+        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::NoShow).await
     }
 }
 
 /// The ids in a path: of the reservation, and of one of its stays.
-type Ids<'a> = (&'a str, Option<&'a str>);
+type Ids = (ReservationId, Option<domain::StayId>);
 
-/// The reservation, the number of the stay, and the version that is expected.
-fn read(
-    (reservation, stay): Ids<'_>,
-    if_match: Option<&IfMatch>,
-) -> Result<(ReservationId, Option<u16>, Option<u32>), ApiError> {
-    let reservation = api_types::id_in_path(reservation)?;
-    let stay = stay.map(|stay| api_types::stay_in_path(reservation, stay)).transpose()?;
-    Ok((reservation, stay, expected_version(if_match)?))
+/// The reservation, and the number of the stay.
+fn read((reservation, stay): Ids) -> Result<(ReservationId, Option<u16>), ApiError> {
+    Ok((reservation, stay.map(|stay| api_types::stay_in_path(reservation, stay)).transpose()?))
 }
 
 impl Api {
     async fn arrive(
         &self,
         caller: &SignedIn,
-        ids: Ids<'_>,
-        if_match: Option<&IfMatch>,
+        ids: Ids,
+        expect: Option<u32>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay, expect) = read(ids, if_match)?;
+        let (reservation, stay) = read(ids)?;
         let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let rooms = self.0.call(&call, GetRooms::of_stays(found.hotel, &found.stays)).await?;
@@ -307,12 +286,12 @@ impl Api {
     async fn depart(
         &self,
         caller: &SignedIn,
-        ids: Ids<'_>,
-        if_match: Option<&IfMatch>,
+        ids: Ids,
+        expect: Option<u32>,
         dry_run: bool,
         terms: ReservationCheckOut,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay, expect) = read(ids, if_match)?;
+        let (reservation, stay) = read(ids)?;
         let call = caller.call();
         let check_out =
             CheckOut { reservation, stay, penalty: terms.fee, keep_price: terms.keep_price, expect };
@@ -330,10 +309,10 @@ impl Api {
     async fn miss(
         &self,
         caller: &SignedIn,
-        ids: Ids<'_>,
-        if_match: Option<&IfMatch>,
+        ids: Ids,
+        expect: Option<u32>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay, expect) = read(ids, if_match)?;
+        let (reservation, stay) = read(ids)?;
         let done = self.0.call(&caller.call(), NoShow { reservation, stay, expect }).await?;
         Ok(self.response(caller, done, Vec::new()).await)
     }
@@ -341,11 +320,11 @@ impl Api {
     async fn undo(
         &self,
         caller: &SignedIn,
-        ids: Ids<'_>,
-        if_match: Option<&IfMatch>,
+        ids: Ids,
+        expect: Option<u32>,
         action: DeskAction,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay, expect) = read(ids, if_match)?;
+        let (reservation, stay) = read(ids)?;
         let undone = self.0.call(&caller.call(), Undo { reservation, stay, expect, action }).await?;
         Ok(self.response(caller, undone, Vec::new()).await)
     }

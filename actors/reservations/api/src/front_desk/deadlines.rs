@@ -1,15 +1,15 @@
 //! Options and deposits: the reservations that wait for their guests until a date.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, scope};
 use contracts::reservations::{Deadline, ExtendDeadline, ListDeadlines, Position};
-use domain::Date;
-use edge::{ApiError, Cursor, IfMatch, Json, Limit, Page, SignedIn, WithETag};
+use domain::{Date, HotelId, ReservationId};
+use edge::{ApiError, Cursor, Expected, Json, Limit, Page, SignedIn, WithETag};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -37,12 +37,11 @@ impl Api {
     async fn options(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.list(&caller, &hotel_id, Deadline::OfOption, false, (limit.0, cursor.0)).await
+        self.list(&caller, hotel, Deadline::OfOption, false, (limit.0, cursor.0)).await
     }
 
     /// List unpaid deposits
@@ -53,15 +52,14 @@ impl Api {
     async fn deposits(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only those that were due before the hotel's business date
         overdue: Parameter<Option<bool>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let only_overdue = overdue.0.unwrap_or(false);
-        self.list(&caller, &hotel_id, Deadline::OfDeposit, only_overdue, (limit.0, cursor.0)).await
+        self.list(&caller, hotel, Deadline::OfDeposit, only_overdue, (limit.0, cursor.0)).await
     }
 
     /// Extend an option
@@ -76,19 +74,11 @@ impl Api {
     async fn extend_option(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         extension: Body<OptionExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.extend(
-            &caller,
-            &reservation_id,
-            if_match.0.as_ref(),
-            Deadline::OfOption,
-            extension.0.option_until,
-        )
-        .await
+        self.extend(&caller, reservation, expect, Deadline::OfOption, extension.0.option_until).await
     }
 
     /// Extend the time to pay a deposit
@@ -102,19 +92,11 @@ impl Api {
     async fn extend_deposit(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         extension: Body<DepositExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.extend(
-            &caller,
-            &reservation_id,
-            if_match.0.as_ref(),
-            Deadline::OfDeposit,
-            extension.0.deposit_due_on,
-        )
-        .await
+        self.extend(&caller, reservation, expect, Deadline::OfDeposit, extension.0.deposit_due_on).await
     }
 }
 
@@ -122,14 +104,12 @@ impl Api {
     async fn extend(
         &self,
         caller: &SignedIn,
-        reservation_id: &str,
-        if_match: Option<&IfMatch>,
+        reservation: ReservationId,
+        expect: Option<u32>,
         deadline: Deadline,
         until: Date,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match)?;
-        let request =
-            ExtendDeadline { reservation: api_types::id_in_path(reservation_id)?, deadline, until, expect };
+        let request = ExtendDeadline { reservation, deadline, until, expect };
         let found = self.0.call(&caller.call(), request).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -137,12 +117,11 @@ impl Api {
     async fn list(
         &self,
         caller: &SignedIn,
-        hotel_id: &str,
+        hotel: HotelId,
         deadline: Deadline,
         only_overdue: bool,
         (limit, cursor): (Limit, Option<Cursor>),
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel = api_types::id_in_path::<domain::HotelId>(hotel_id)?;
         let filters = ("listDeadlines", hotel, deadline, only_overdue);
         let cursors = self.0.cursors.of(caller);
         let after = cursors.decode::<Position>(&filters, cursor)?;

@@ -1,19 +1,19 @@
 //! Operations on the records of guests.
 
-use api_types::{Body, Schema, Update, id_in_path, scope};
+use api_types::{Body, Id, PathId, Schema, Scoped, Update};
 use contracts::reservations::{
     ChangedGuest, ContactDetails, CreateGuest, FindRegistered, FoundPerson, GetGuest, GuestPosition,
     GuestRecord, ListChangedGuests, ListGuestReservations, ListGuests, MergeGuests, Position, UpdateGuest,
 };
-use domain::{GuestId, HotelId};
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
+use domain::{GuestId, HotelId, ReservationId};
+use edge::{ApiError, Created, Cursor, Expected, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use input::{Faults, Input};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -58,11 +58,11 @@ struct GuestItem {
     /// With `updated_since`: true if the record was erased, merged, or removed with its last reservation. Delete your copy.
     deleted: Option<bool>,
     /// With `deleted`: the record that it was merged into.
-    merged_into_id: Option<String>,
+    merged_into_id: Option<Id<GuestId>>,
     /// With `in_register`: the date of birth, if the register has it.
     born_on: Option<edge::Date>,
     /// With `in_register`: the reservation of the person's latest stay.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
 }
 
 /// The second record of a guest.
@@ -102,7 +102,7 @@ fn changed_item(ChangedGuest { at, id, record, merged_into }: ChangedGuest) -> G
         id: id.to_string(),
         updated_at: Some(at.into()),
         deleted: Some(true),
-        merged_into_id: merged_into.map(|id| id.to_string()),
+        merged_into_id: merged_into.map(Id),
         ..GuestItem::default()
     };
     record.map_or_else(deleted, item)
@@ -113,7 +113,7 @@ fn registered_item(person: FoundPerson) -> GuestItem {
         id: person.id.to_string(),
         name: Some(person.name),
         born_on: person.born_on.map(api_types::date),
-        reservation_id: Some(person.reservation.to_string()),
+        reservation_id: Some(Id(person.reservation)),
         ..GuestItem::default()
     }
 }
@@ -127,9 +127,8 @@ impl Api {
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListGuests::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
         /// or international form, the email address, a booking number, or the room of a guest in house
         #[oai(validator(max_length = 254))]
@@ -142,7 +141,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<GuestItem>>, ApiError> {
-        let hotel = id_in_path::<HotelId>(&hotel_id)?;
         let text = q.0.unwrap_or_default();
         let cursors = self.0.cursors.of(&caller);
         if let Some(since) = updated_since.0.map(Timestamp::from) {
@@ -182,12 +180,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/guests", method = "post", operation_id = "createGuest")]
     async fn create(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "CreateGuest::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<GuestBody>,
     ) -> Result<Created<Schema<GuestBody>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let details = new.0.details;
         let record = self.0.call(&caller.call(), CreateGuest { hotel, details }).await?;
         let location = format!("/v1/hotels/{}/guests/{}", record.hotel, record.id);
@@ -200,13 +196,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/guests/:guest_id", method = "get", operation_id = "getGuest")]
     async fn get(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
-        let request = GetGuest { hotel: id_in_path(&hotel_id)?, guest: id_in_path(&guest_id)? };
+        let request = GetGuest { hotel, guest };
         self.0.call(&caller.call(), request).await.map(with_etag)
     }
 
@@ -216,18 +210,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/guests/:guest_id", method = "patch", operation_id = "updateGuest")]
     async fn update(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "UpdateGuest::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         change: Unchecked<Update<GuestBody>, true>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
-        let guest = id_in_path(&guest_id)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&call, GetGuest { hotel, guest }).await?;
         let mut details = found.details;
         let mut faults = Faults::default();
@@ -247,16 +236,12 @@ impl Api {
     )]
     async fn reservations(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "ListGuestReservations::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
-        let guest = id_in_path::<GuestId>(&guest_id)?;
         let call = caller.call();
         let cursors = self.0.cursors.of(&caller);
         let list = ("listGuestReservations", guest);
@@ -276,20 +261,15 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/guests/:guest_id/merge", method = "post", operation_id = "mergeGuests")]
     async fn merge(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "MergeGuests::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The guest whose record stays
-        guest_id: Path<String>,
+        #[oai(name = "guest_id")]
+        PathId(guest): PathId<GuestId>,
         merge: Body<GuestMerge>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
-        let request = MergeGuests {
-            hotel: id_in_path(&hotel_id)?,
-            guest: id_in_path(&guest_id)?,
-            duplicate: merge.0.duplicate_id,
-            expect: expected_version(if_match.0.as_ref())?,
-        };
+        let request = MergeGuests { hotel, guest, duplicate: merge.0.duplicate_id, expect };
         self.0.call(&caller.call(), request).await.map(with_etag)
     }
 }

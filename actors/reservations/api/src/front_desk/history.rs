@@ -1,6 +1,6 @@
 //! The entries in the history of a reservation.
 
-use api_types::Balance;
+use api_types::{Balance, Id};
 use contracts::reservations::{FolioLine, Note, Reservation, TimelineEntry};
 use domain::StayId;
 use poem_openapi::Object;
@@ -27,7 +27,7 @@ pub(super) struct HistoryEntry {
     /// The text of a note, the reason for an override, or the description of a line.
     text: Option<String>,
     /// The room, if it happened to one of several, or if a line was posted to one.
-    stay_id: Option<String>,
+    stay_id: Option<Id<StayId>>,
     /// The email that staff has written.
     sent_message: Option<ReservationMessage>,
 }
@@ -46,7 +46,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         sent_message: None,
     });
     let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
-        stay_id: stay.map(|stay| StayId::new(id, stay).to_string()),
+        stay_id: stay.map(|stay| Id(StayId::new(id, stay))),
         at: at.into(),
         what: event.as_str().to_owned(),
         by,
@@ -98,7 +98,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
         by_name: None,
         total: None,
         list_total: None,
-        stay_id: line.stay.map(|stay| StayId::new(id, stay).to_string()),
+        stay_id: line.stay.map(|stay| Id(StayId::new(id, stay))),
     });
     let mut entries: Vec<_> = events.chain(prices).chain(notes).chain(messages).chain(lines).collect();
     // Stable: events of one instant keep their order.

@@ -1,19 +1,19 @@
 //! The operations by which staff writes to a guest.
 
-use api_types::{Body, id_in_path, scope};
+use api_types::{Body, PathId, Scoped};
 use contracts::reservations::{
     self as contract, GetReservation, GuestMessage, ListNotes, MessageSubject, MessageText, SendKeys,
     SendMessage,
 };
-use domain::InvoiceId;
 use domain::input::Email;
-use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, SignedIn};
+use domain::{InvoiceId, ReservationId};
+use edge::{ApiError, CreatedUnversioned, Expected, Json, NoContent, SignedIn};
 use input::Input;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::Path;
 use poem_openapi::{Enum, Object, OpenApi};
 
 use super::notes::numbered;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -91,16 +91,15 @@ impl Api {
     )]
     async fn send(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SendMessage::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<ReservationMessageCreate>,
     ) -> Result<CreatedUnversioned<ReservationMessage>, ApiError> {
         let ReservationMessageCreate { email, subject, text, invoice_id } = new.0;
         let request = SendMessage {
-            expect: expected_version(if_match.0.as_ref())?,
-            reservation: id_in_path(&reservation_id)?,
+            expect,
+            reservation,
             to: email,
             subject: subject.unwrap_or_default(),
             text,
@@ -128,13 +127,11 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The message
         message_id: Path<String>,
     ) -> Result<Json<ReservationMessage>, ApiError> {
-        let reservation = id_in_path(&reservation_id)?;
         let call = caller.call();
         // Only staff passes this query, while the owner can read the reservation too.
         self.0.call(&call, ListNotes { reservation }).await?;
@@ -151,13 +148,11 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/send-keys", method = "post", operation_id = "sendKeys")]
     async fn send_keys(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SendKeys::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<NoContent, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        self.0.call(&caller.call(), SendKeys { reservation: id_in_path(&reservation_id)?, expect }).await?;
+        self.0.call(&caller.call(), SendKeys { reservation, expect }).await?;
         Ok(NoContent)
     }
 }

@@ -1,16 +1,16 @@
 //! Operations on the notes of staff, about a reservation or about a guest.
 
-use api_types::{Body, id_in_path, scope};
+use api_types::{Body, Id, PathId, Scoped, id_in_path};
 use contracts::reservations::{
     self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, Note, NoteText, RemoveGuestNote,
 };
-use domain::ReservationId;
-use edge::{ApiError, CreatedUnversioned, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
+use domain::{GuestId, HotelId, ReservationId};
+use edge::{ApiError, CreatedUnversioned, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use input::Input;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -28,7 +28,7 @@ struct ReservationNote {
     /// Identifies it within the reservation.
     id: String,
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// When it was written.
     at: edge::Instant,
     /// The user or client that wrote it.
@@ -40,7 +40,7 @@ struct ReservationNote {
 impl ReservationNote {
     fn of(reservation: ReservationId, (index, note): (usize, Note)) -> Self {
         let Note { at, by, text, .. } = note;
-        Self { id: (index + 1).to_string(), reservation_id: reservation.to_string(), at: at.into(), by, text }
+        Self { id: (index + 1).to_string(), reservation_id: Id(reservation), at: at.into(), by, text }
     }
 }
 
@@ -76,14 +76,11 @@ impl Api {
     )]
     async fn add_to_reservation(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "AddNote::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<ReservationNote>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = id_in_path(&reservation_id)?;
         let index =
             self.0.call(&caller.call(), AddNote { reservation, text: new.0.text, expect }).await? as usize;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
@@ -106,13 +103,11 @@ impl Api {
     )]
     async fn list_of_reservation(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationNote>>, ApiError> {
-        let reservation = id_in_path(&reservation_id)?;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
         let notes =
             notes.into_iter().enumerate().map(|note| ReservationNote::of(reservation, note)).collect();
@@ -130,13 +125,11 @@ impl Api {
     )]
     async fn get_of_reservation(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<Json<ReservationNote>, ApiError> {
-        let reservation = id_in_path(&reservation_id)?;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
         Ok(Json(ReservationNote::of(reservation, numbered(notes, &note_id)?)))
     }
@@ -152,15 +145,13 @@ impl Api {
     )]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<GuestNote>>, ApiError> {
-        let request = GetGuest { hotel: id_in_path(&hotel_id)?, guest: id_in_path(&guest_id)? };
+        let request = GetGuest { hotel, guest };
         let notes = self.0.call(&caller.call(), request).await?.notes;
         Ok(Json(paging.page(&self.0.cursors, limit.0, notes, |note| note.number)?.map(GuestNote::from)))
     }
@@ -176,17 +167,12 @@ impl Api {
     )]
     async fn add(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "AddGuestNote::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<GuestNote>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = id_in_path(&hotel_id)?;
-        let guest = id_in_path(&guest_id)?;
         let mut record =
             self.0.call(&caller.call(), AddGuestNote { hotel, guest, text: new.0.text, expect }).await?;
         let note = record.notes.pop().ok_or_else(removed)?;
@@ -205,15 +191,13 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<Json<GuestNote>, ApiError> {
-        let request = GetGuest { hotel: id_in_path(&hotel_id)?, guest: id_in_path(&guest_id)? };
+        let request = GetGuest { hotel, guest };
         let notes = self.0.call(&caller.call(), request).await?.notes;
         let number: u32 = id_in_path(&note_id)?;
         Ok(Json(notes.into_iter().find(|note| note.number == number).ok_or_else(unknown)?.into()))
@@ -230,18 +214,13 @@ impl Api {
     )]
     async fn remove(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The guest
-        guest_id: Path<String>,
+        #[oai(scope = "RemoveGuestNote::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = id_in_path(&hotel_id)?;
-        let guest = id_in_path(&guest_id)?;
         let number = id_in_path(&note_id)?;
         self.0.call(&caller.call(), RemoveGuestNote { hotel, guest, number, expect }).await?;
         Ok(NoContent)

@@ -1,13 +1,13 @@
 //! Staff enters the portal of a booking, and its number there.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, Scoped};
 use contracts::reservations::{PortalEntry, SetPortal};
-use edge::{ApiError, IfMatch, NoContent, SignedIn, WithETag};
+use domain::ReservationId;
+use edge::{ApiError, Expected, NoContent, SignedIn, WithETag};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -25,17 +25,12 @@ impl Api {
     )]
     async fn set(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SetPortal::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<PortalEntry>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let request = SetPortal {
-            reservation: api_types::id_in_path(&reservation_id)?,
-            portal: Some(new.0),
-            expect: expected_version(if_match.0.as_ref())?,
-        };
+        let request = SetPortal { reservation, portal: Some(new.0), expect };
         let call = caller.call();
         let changed = self.0.call(&call, request).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&call, changed).await))
@@ -52,13 +47,10 @@ impl Api {
     )]
     async fn remove(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SetPortal::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         self.0.call(&caller.call(), SetPortal { reservation, portal: None, expect }).await?;
         Ok(NoContent)
     }

@@ -1,17 +1,17 @@
 //! Operations on the guest register.
 
-use api_types::{Body, Schema, scope};
+use api_types::{Body, Id, PathId, Schema, Scoped, scope};
 use contracts::reservations::{
     BookingNumber, GetRegistrationForms, GetRegistrations, GetReservation, ListRegister, Nights, Register,
     RegisterEntry, RegisteredPerson, Registration, Reservation,
 };
-use domain::StayId;
-use edge::{ApiError, Csv, Cursor, IfMatch, Json, Limit, Page, Problem, SignedIn, WithETag, problem_types};
+use domain::{HotelId, ReservationId, StayId};
+use edge::{ApiError, Csv, Cursor, Expected, Json, Limit, Page, Problem, SignedIn, WithETag, problem_types};
 use group::{Call, Failure};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -20,11 +20,11 @@ pub(crate) struct Api(pub Shared);
 #[oai(rename = "RegisterEntry", skip_serializing_if_is_none)]
 struct Entry {
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// Its booking number.
     booking_number: String,
     /// The stay.
-    stay_id: String,
+    stay_id: Id<StayId>,
     /// The date of arrival.
     check_in: edge::Date,
     /// The day on which its guests leave, or have left.
@@ -38,9 +38,9 @@ struct Entry {
 impl From<RegisterEntry> for Entry {
     fn from(entry: RegisterEntry) -> Self {
         Self {
-            reservation_id: entry.reservation.to_string(),
+            reservation_id: Id(entry.reservation),
             booking_number: BookingNumber::from(entry.reservation).to_string(),
-            stay_id: StayId::new(entry.reservation, entry.stay).to_string(),
+            stay_id: Id(StayId::new(entry.reservation, entry.stay)),
             check_in: api_types::date(entry.check_in),
             check_out: api_types::date(entry.check_out),
             room_number: entry.room_number,
@@ -63,13 +63,10 @@ impl Api {
     async fn registration(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
-        /// The stay
-        stay_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let call = caller.call();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         self.stored(&call, &found, stay).await
@@ -86,17 +83,13 @@ impl Api {
     )]
     async fn register(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
-        /// The stay
-        stay_id: Path<String>,
+        #[oai(scope = "Register::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
         form: Body<Registration>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let call = caller.call();
         let request = Register { reservation, stay, registration: form.0, arrival: None, expect };
         let saved = self.0.call(&call, request).await?;
@@ -111,9 +104,8 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/register", method = "get", operation_id = "listRegister")]
     async fn list(
         &self,
-        #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListRegister::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first date of arrival
         from: Parameter<edge::Date>,
         /// The last date of arrival, included
@@ -122,7 +114,6 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Entry>>, ApiError> {
         let call = caller.call();
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let cursors = self.0.cursors.of(&caller);
         let list = ("listRegister", hotel, arrivals);
@@ -139,14 +130,12 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first date of arrival
         from: Parameter<edge::Date>,
         /// The last date of arrival, included
         to: Parameter<edge::Date>,
     ) -> Result<Csv, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let file = spreadsheets::register::csv(&self.0.client, &caller.call(), hotel, arrivals, None).await;
         let (name, text) = file.map_err(api_types::failed)?;

@@ -1,7 +1,7 @@
 //! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
 //! calendar.
 
-use api_types::scope;
+use api_types::{PathId, Scoped};
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, ExtraChoice, GetReservation, Guest, GuestDetails,
     ListCalendarChanges, ListNotes, PortalEntry, Reason, RecordedChange, Requests, Reservation,
@@ -206,13 +206,11 @@ impl Api {
     )]
     async fn history(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let call = caller.call();
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
@@ -233,13 +231,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/calendar-changes", method = "get", operation_id = "listCalendarChanges")]
     async fn changes(
         &self,
-        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListCalendarChanges::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let request = ListCalendarChanges { hotel, limit: contracts::reservations::CALENDAR_CHANGES_KEPT };
         let found = self.0.call(&caller.call(), request).await?;
         Ok(Json(
@@ -258,13 +254,11 @@ impl Api {
     )]
     async fn undo_change(
         &self,
-        #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "UndoCalendarChange::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The number of the change
         change_number: Path<u32>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         self.0.call(&caller.call(), UndoCalendarChange { hotel, number: change_number.0 }).await?;
         Ok(NoContent)
     }

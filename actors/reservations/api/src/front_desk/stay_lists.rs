@@ -1,12 +1,12 @@
 //! The stays of a hotel: by status and room, and the lists of a day.
 
-use api_types::{Balance, scope};
+use api_types::{Balance, Id, PathId, Scoped, scope};
 use contracts::reservations::{
     DayList, FoundStays, GetDayList, ListPaymentRequests, ListStays, ListedStay, Occupant, Reservation,
 };
-use domain::{HotelId, StayId};
+use domain::{GuestId, HotelId, ReservationId, RoomId, RoomTypeId, StayId};
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
@@ -20,9 +20,9 @@ pub(crate) struct Api(pub Shared);
 #[oai(skip_serializing_if_is_none)]
 struct HotelStay {
     /// `sty_…`
-    id: String,
+    id: Id<StayId>,
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// Its own status.
     status: StayStatus,
     /// The number on the door, on the date of the list. Absent if the stay has no room.
@@ -30,11 +30,11 @@ struct HotelStay {
     /// Who sleeps there, or else the guest who has booked.
     guest_name: String,
     /// The record of that guest.
-    guest_id: Option<String>,
+    guest_id: Option<Id<GuestId>>,
     /// The numbered room.
-    room_id: Option<String>,
+    room_id: Option<Id<RoomId>>,
     /// The type of the room.
-    room_type_id: Option<String>,
+    room_type_id: Option<Id<RoomTypeId>>,
     /// The date of its first night.
     check_in: Option<edge::Date>,
     /// The day on which its guests leave, or have left.
@@ -48,8 +48,8 @@ struct HotelStay {
 impl From<Occupant> for HotelStay {
     fn from(occupant: Occupant) -> Self {
         Self {
-            id: StayId::new(occupant.reservation, occupant.stay).to_string(),
-            reservation_id: occupant.reservation.to_string(),
+            id: Id(StayId::new(occupant.reservation, occupant.stay)),
+            reservation_id: Id(occupant.reservation),
             status: occupant.status.into(),
             room_number: occupant.room_number,
             guest_name: occupant.guest_name,
@@ -67,9 +67,9 @@ impl From<Occupant> for HotelStay {
 impl From<ListedStay> for HotelStay {
     fn from(stay: ListedStay) -> Self {
         Self {
-            guest_id: stay.guest_id.map(|guest| guest.to_string()),
-            room_id: stay.room.map(|room| room.to_string()),
-            room_type_id: Some(stay.room_type.to_string()),
+            guest_id: stay.guest_id.map(Id),
+            room_id: stay.room.map(Id),
+            room_type_id: Some(Id(stay.room_type)),
             check_in: Some(api_types::date(stay.check_in)),
             check_out: Some(api_types::date(stay.last_day)),
             guests: Some(stay.guests),
@@ -89,9 +89,8 @@ impl Api {
     #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
     async fn stays(
         &self,
-        #[oai(scope = "scope::FOLIO_WRITE", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListStays::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The status; by default `in_house`
         status: Parameter<Option<StayStatus>>,
         /// Only in the room with this number on its door. Case is ignored.
@@ -116,7 +115,7 @@ impl Api {
             return Err(ApiError::invalid(pointer, "not-with", "not with this `status`"));
         }
         let request = ListStays {
-            hotel: api_types::id_in_path(&hotel_id)?,
+            hotel,
             status: status.into(),
             date: date.map(api_types::contract_date),
             room_number: room_number.0,
@@ -135,14 +134,13 @@ impl Api {
     async fn arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Arrivals, (limit.0, paging)).await
+        self.day_list(&caller, hotel, date.0, DayList::Arrivals, (limit.0, paging)).await
     }
 
     /// List the departures of a date
@@ -152,14 +150,13 @@ impl Api {
     async fn departures(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Departures, (limit.0, paging)).await
+        self.day_list(&caller, hotel, date.0, DayList::Departures, (limit.0, paging)).await
     }
 
     /// List the in-house guests of a date
@@ -170,14 +167,13 @@ impl Api {
     async fn in_house(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::InHouse, (limit.0, paging)).await
+        self.day_list(&caller, hotel, date.0, DayList::InHouse, (limit.0, paging)).await
     }
 
     /// List overdue arrivals
@@ -188,14 +184,13 @@ impl Api {
     async fn overdue_arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Overdue, (limit.0, paging)).await
+        self.day_list(&caller, hotel, date.0, DayList::Overdue, (limit.0, paging)).await
     }
 
     /// List unpaid payment links
@@ -204,13 +199,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/payment-requests", method = "get", operation_id = "listPaymentRequests")]
     async fn payment_requests(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListPaymentRequests::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let call = caller.call();
         let found = self.0.call(&call, ListPaymentRequests { hotel }).await?;
         let found = found.items.into_iter().map(|(_, found)| found).collect();
@@ -223,12 +216,11 @@ impl Api {
     async fn day_list(
         &self,
         caller: &SignedIn,
-        hotel_id: &str,
+        hotel: HotelId,
         date: edge::Date,
         list: DayList,
         paging: (OptionalLimit, Paging),
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(hotel_id)?;
         let request = GetDayList { hotel, date: api_types::contract_date(date), list };
         let found = self.0.call(&caller.call(), request).await?;
         self.page(found.into_iter().map(HotelStay::from).collect(), paging)
@@ -239,7 +231,7 @@ impl Api {
         stays: Vec<HotelStay>,
         (limit, paging): (OptionalLimit, Paging),
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
-        let key = |stay: &HotelStay| stay.id.clone();
+        let key = |stay: &HotelStay| stay.id.0.to_string();
         Ok(Json(paging.page(&self.0.cursors, limit, stays, key)?))
     }
 }

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::{io, iter};
 
-use api_types::scope;
+use api_types::{Id, PathId, Scoped};
 use contracts::reservations::{self, GetAri, InvalidField, Nights, Refusal};
-use domain::{Currency, DayRestrictions, RoomType, RoomTypeId};
+use domain::{Currency, DayRestrictions, HotelId, RatePlanId, RoomType, RoomTypeId};
 use edge::{ApiError, Json, SignedIn};
 use poem::{Body, IntoResponse, Response};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::ToJSON;
 use poem_openapi::{ApiResponse, Enum, Object, OpenApi};
@@ -39,9 +39,9 @@ struct AriNight {
     /// The date on which the night begins.
     date: edge::Date,
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// The rate plan.
-    rate_plan_id: String,
+    rate_plan_id: Id<RatePlanId>,
     /// The number of rooms that can be sold. All rate plans of the room type share them.
     available: u32,
     /// Whether no stay at this rate plan can contain the night.
@@ -62,9 +62,9 @@ struct AriNight {
 #[derive(Debug, Object)]
 struct InexpressibleRule {
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// The rate plan.
-    rate_plan_id: String,
+    rate_plan_id: Id<RatePlanId>,
     /// The rule that the amounts are without.
     kind: InexpressibleRuleKind,
 }
@@ -90,15 +90,14 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/ari", method = "get", operation_id = "getAri")]
     async fn get(
         &self,
-        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetAri::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<StreamedAri, ApiError> {
-        let hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?.public();
+        let hotel = self.0.hotel(&caller.call(), hotel).await?.public();
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let on_sale = || hotel.room_types.iter().filter(|room_type| room_type.active);
         let amounts = |room_type: &RoomType| {
@@ -150,8 +149,8 @@ impl IntoResponse for StreamedAri {
             for (index, plan) in ari.plans.iter().enumerate() {
                 plans.push((room, index));
                 rules.extend(plan.inexpressible.iter().map(|rule| InexpressibleRule {
-                    room_type_id: room_type.to_string(),
-                    rate_plan_id: plan.id.to_string(),
+                    room_type_id: Id(*room_type),
+                    rate_plan_id: Id(plan.id),
                     kind: (*rule).into(),
                 }));
             }

@@ -1,12 +1,12 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use api_types::{Body, RatePlanRestriction, expected_version, scope};
+use api_types::{Body, Id, PathId, RatePlanRestriction, Scoped, scope};
 use contracts::reservations::{
     self, GetBlockedRooms, GetCalendar, GetCalendarVersion, Nights, RoomNights, SetCalendar,
 };
 use domain::{HotelId, RatePlanId, RoomTypeId};
-use edge::{ApiError, ETag, IfMatch, Page, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use edge::{ApiError, ETag, Expected, Page, SignedIn, WithETag};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 
 use super::calendar_update::{CalendarUpdate, Changes, HotelCalendarUpdate, RoomTypeCalendarUpdate};
@@ -18,7 +18,7 @@ pub(crate) struct Api(pub Shared);
 #[derive(Debug, Clone, Object)]
 pub struct NightPrice {
     /// The rate plan.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// The price of a room, in minor units.
     pub amount: i64,
 }
@@ -57,7 +57,7 @@ pub struct CalendarNight {
 #[derive(Debug, Object)]
 struct RoomTypeCalendar {
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// One for each night.
     nights: Vec<CalendarNight>,
 }
@@ -84,17 +84,14 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(scope = "GetBlockedRooms::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<WithETag<Page<CalendarNight>>, ApiError> {
-        let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         // It is read first, so that it is never newer than the nights.
         let version = self.0.call(&caller.call(), GetCalendarVersion { hotel }).await?;
@@ -120,19 +117,16 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         /// If true, nothing changes: the response is the result that the update would have
         #[oai(default)]
         dry_run: Parameter<bool>,
         change: Body<Changes<CalendarUpdate>>,
     ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
-        let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         let room_types = [RoomTypeCalendarUpdate { room_type_id: room_type, updates: vec![change.0] }];
-        self.set(&caller, hotel, &room_types, if_match.0.as_ref(), dry_run.0).await
+        self.set(&caller, hotel, &room_types, expect, dry_run.0).await
     }
 
     /// Get the calendar of all room types
@@ -141,9 +135,8 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/calendar", method = "get", operation_id = "getHotelCalendar")]
     async fn get_all(
         &self,
-        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetCalendar::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -151,7 +144,6 @@ impl Api {
     ) -> Result<WithETag<Page<RoomTypeCalendar>>, ApiError> {
         let call = caller.call();
         let mut items = Vec::new();
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let version = self.0.call(&call, GetCalendarVersion { hotel }).await?;
         let hotel = self.0.hotel(&call, hotel).await?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
@@ -161,7 +153,7 @@ impl Api {
                 self.0.call(&call, GetCalendar { hotel: hotel.id, room_type: room_type.id, nights }).await?;
             let nights =
                 found.into_iter().map(|night| CalendarNight::new(night, room_type, &blocked)).collect();
-            items.push(RoomTypeCalendar { room_type_id: room_type.id.to_string(), nights });
+            items.push(RoomTypeCalendar { room_type_id: Id(room_type.id), nights });
         }
         let etag = etag(version, items.iter().flat_map(|item| &item.nights));
         Ok(WithETag { etag, value: Page::single(items) })
@@ -175,16 +167,14 @@ impl Api {
     async fn put_all(
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// If true, nothing changes: the response is the result that the update would have
         #[oai(default)]
         dry_run: Parameter<bool>,
         change: Body<HotelCalendarUpdate>,
     ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        self.set(&caller, hotel, &change.0.room_types, if_match.0.as_ref(), dry_run.0).await
+        self.set(&caller, hotel, &change.0.room_types, expect, dry_run.0).await
     }
 }
 
@@ -194,7 +184,7 @@ impl Api {
         caller: &SignedIn,
         hotel: HotelId,
         room_types: &[RoomTypeCalendarUpdate],
-        if_match: Option<&IfMatch>,
+        expect: Option<u32>,
         is_dry_run: bool,
     ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
         let edits =
@@ -202,7 +192,7 @@ impl Api {
         let request = SetCalendar {
             hotel,
             edits: edits.collect(),
-            expect: expected_version(if_match)?,
+            expect,
             allows_zero_price: room_types
                 .iter()
                 .flat_map(|one| &one.updates)
@@ -223,7 +213,7 @@ impl CalendarNight {
         blocked: &RoomNights,
     ) -> Self {
         let own = room_type.inventory();
-        let price = |(plan, amount): (RatePlanId, i64)| NightPrice { rate_plan_id: plan.to_string(), amount };
+        let price = |(plan, amount): (RatePlanId, i64)| NightPrice { rate_plan_id: Id(plan), amount };
         Self {
             date: api_types::date(date),
             rooms: night.rooms,
@@ -246,8 +236,4 @@ fn etag<'a>(version: u32, nights: impl Iterator<Item = &'a CalendarNight>) -> ET
     let sold: Vec<_> =
         nights.flat_map(|night| [night.taken, night.blocked]).flat_map(u32::to_le_bytes).collect();
     ETag::version_with(version.into(), &sold)
-}
-
-fn ids(hotel_id: &str, room_type: &str) -> Result<(HotelId, RoomTypeId), ApiError> {
-    Ok((api_types::id_in_path(hotel_id)?, api_types::id_in_path(room_type)?))
 }

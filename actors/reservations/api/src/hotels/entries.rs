@@ -6,13 +6,13 @@ use contracts::reservations::{GetManagedHotel, ManagedHotel, Refusal};
 use contracts::{scope, staff_may};
 use domain::input::{HotelInput, PromotionRule, RatePlanInput, RoomTypeInput};
 use domain::{Extra, HotelId, Promotion, RoomTypeId};
-use edge::{ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag};
+use edge::{ApiError, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag};
 use input::{Code, Faults, Record, Shape};
 use serde_json::Value;
 use use_cases::hotels::{self, Edit};
 
 use super::operations::rejection;
-use crate::{Shared, expected_version, problem};
+use crate::{Shared, problem};
 
 /// An entry in a response.
 pub(super) type Shown<T> = Schema<<T as Entry>::Body>;
@@ -170,23 +170,16 @@ pub(super) struct Entries<'a> {
 }
 
 impl<'a> Entries<'a> {
-    pub(super) fn of(shared: &'a Shared, caller: &'a SignedIn, hotel: &str) -> Result<Self, ApiError> {
-        Ok(Self {
-            shared,
-            caller,
-            hotel: api_types::id_in_path(hotel)?,
-            room_type: None,
-            expect: None,
-            is_dry_run: false,
-        })
+    pub(super) fn of(shared: &'a Shared, caller: &'a SignedIn, hotel: HotelId) -> Self {
+        Self { shared, caller, hotel, room_type: None, expect: None, is_dry_run: false }
     }
 
-    pub(super) fn of_room_type(self, id: &str) -> Result<Self, ApiError> {
-        Ok(Self { room_type: Some(api_types::id_in_path(id)?), ..self })
+    pub(super) fn of_room_type(self, room_type: RoomTypeId) -> Self {
+        Self { room_type: Some(room_type), ..self }
     }
 
-    pub(super) fn if_match(self, if_match: Option<&IfMatch>) -> Result<Self, ApiError> {
-        Ok(Self { expect: expected_version(if_match)?, ..self })
+    pub(super) fn if_match(self, expect: Option<u32>) -> Self {
+        Self { expect, ..self }
     }
 
     pub(super) fn dry_run(self, is_dry_run: bool) -> Self {

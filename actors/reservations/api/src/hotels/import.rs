@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use api_types::Id;
 use domain::HotelId;
 use domain::input::ImportLine;
 use edge::{ApiError, Problem, problem_types};
@@ -44,7 +45,7 @@ pub struct ImportResult {
     /// The hotel's reference, if the item could be read.
     pub reference: Option<String>,
     /// The hotel's id, if the item could be read.
-    pub hotel_id: Option<String>,
+    pub hotel_id: Option<Id<HotelId>>,
     /// The outcome.
     pub status: ImportStatus,
     /// Why it failed.
@@ -171,7 +172,7 @@ async fn write(
     read: Result<Box<ImportLine>, ApiError>,
 ) -> ImportResult {
     let hotel = read.as_ref().ok().map(|read| &read.input.hotel);
-    let (reference, hotel_id) = hotel.map(|hotel| (hotel.reference.clone(), hotel.id.to_string())).unzip();
+    let (reference, hotel_id) = hotel.map(|hotel| (hotel.reference.clone(), Id(hotel.id))).unzip();
     let call = &call.part(&line.to_string());
     let warnings = hotel.and_then(warnings::of);
     let imported =

@@ -1,18 +1,18 @@
 //! Operations on hotels and their room types, for staff.
 
-use api_types::{Creation, Members, Schema, Update, scope};
+use api_types::{Creation, Members, PathId, Schema, Scoped, Update, scope};
 use contracts::reservations::{
     GetManagedHotel, GetTaxProgress, ListHotelSummaries, ListManagedHotels, ManagedHotel, Refusal,
 };
-use domain::HotelId;
 use domain::input::{HotelInput, RoomTypeInput};
+use domain::{HotelId, RoomTypeId};
 use edge::{
-    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, SignedIn, Unchecked,
+    ApiError, Created, Cursor, Expected, Json, Limit, OptionalLimit, Page, Paging, SignedIn, Unchecked,
     WithETag, WrittenBack,
 };
 use group::Call;
 use input::{Faults, Input};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 use use_cases::hotels::{self, Edit, Rejected};
@@ -23,7 +23,7 @@ use super::import_items::ImportItems;
 use super::summary::HotelSummaryResponse;
 use super::tax_change::{TaxChange, TaxChangePreview};
 use super::warnings::{self, HotelWarning};
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 /// A hotel.
 #[derive(Debug, Clone, Object)]
@@ -149,10 +149,9 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        self.read(&caller.call(), &hotel_id).await.map(with_etag)
+        self.read(&caller.call(), hotel).await.map(with_etag)
     }
 
     /// Change a hotel
@@ -163,16 +162,13 @@ impl Api {
     async fn update(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
         #[oai(default)]
         dry_run: Parameter<bool>,
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let call = caller.call();
         let edit = |found: &ManagedHotel| {
             let mut edit = Edit::from(HotelInput::of(&found.hotel));
@@ -203,11 +199,9 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/tax-change", method = "get", operation_id = "getTaxChange")]
     async fn get_tax_change(
         &self,
-        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetTaxProgress::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<Json<TaxChange>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         Ok(Json(self.0.call(&caller.call(), GetTaxProgress { hotel }).await?.into()))
     }
 
@@ -218,12 +212,11 @@ impl Api {
     async fn list_room_types(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.list::<RoomTypeInput>(limit.0, paging).await
+        Entries::of(&self.0, &caller, hotel).list::<RoomTypeInput>(limit.0, paging).await
     }
 
     /// Add a room type
@@ -233,13 +226,11 @@ impl Api {
     async fn add_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let found = self.read(&caller.call(), &hotel_id).await?;
+        let found = self.read(&caller.call(), hotel).await?;
         let mut faults = Faults::default();
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call();
@@ -247,7 +238,7 @@ impl Api {
         let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
         let id = id.map(|id| id.to_string()).unwrap_or_default();
         let WithETag { etag, value } =
-            Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
+            Entries::of(&self.0, &caller, hotel).entry_of::<RoomTypeInput>(&stored, &id)?;
         Ok(Created { location: format!("/v1/hotels/{}/room-types/{id}", stored.hotel.id), etag, value })
     }
 
@@ -258,12 +249,10 @@ impl Api {
     async fn get_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
     ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.get::<RoomTypeInput>(&room_type_id).await
+        Entries::of(&self.0, &caller, hotel).get::<RoomTypeInput>(&room_type.to_string()).await
     }
 
     /// Change a room type
@@ -277,11 +266,9 @@ impl Api {
     async fn update_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         request: &poem::Request,
         change: Unchecked<Update<RoomTypeInput>, true>,
     ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
@@ -296,14 +283,14 @@ impl Api {
                 input.plan.id = id.filter(|id| stored.contains(id)).unwrap_or(input.plan.id);
             }
         };
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
-        entries.update::<RoomTypeInput>(&room_type_id, patch).await
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
+        entries.update::<RoomTypeInput>(&room_type.to_string(), patch).await
     }
 }
 
 impl Api {
-    async fn read(&self, call: &Call, id: &str) -> Result<ManagedHotel, ApiError> {
-        self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
+    async fn read(&self, call: &Call, hotel: HotelId) -> Result<ManagedHotel, ApiError> {
+        self.0.call(call, GetManagedHotel { hotel }).await
     }
 }
 

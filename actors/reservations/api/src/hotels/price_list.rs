@@ -1,13 +1,13 @@
 //! Operations on rate plans, extras and promotion codes.
 
-use api_types::{Body, Schema, Update, scope};
+use api_types::{Body, PathId, Schema, Update, scope};
 use domain::input::{PromotionRule, RatePlanInput};
-use domain::{Extra, Promotion};
+use domain::{Extra, HotelId, Promotion, RoomTypeId};
 use edge::{
-    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
+    ApiError, Created, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Path, Query as Parameter};
 
 use super::entries::{Entries, Entry};
 use crate::{Shared, Tag};
@@ -27,15 +27,13 @@ impl Api {
     async fn list_rate_plans(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RatePlanInput>>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?
-            .of_room_type(&room_type_id)?
+        Entries::of(&self.0, &caller, hotel)
+            .of_room_type(room_type)
             .list::<RatePlanInput>(limit.0, paging)
             .await
     }
@@ -51,16 +49,12 @@ impl Api {
     async fn add_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         new: Body<RatePlanInput>,
     ) -> Result<Created<Schema<RatePlanInput>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?
-            .of_room_type(&room_type_id)?
-            .if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect);
         entries.create::<RatePlanInput>(new.0).await
     }
 
@@ -75,17 +69,12 @@ impl Api {
     async fn get_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?
-            .of_room_type(&room_type_id)?
-            .get::<RatePlanInput>(&rate_plan_id)
-            .await
+        Entries::of(&self.0, &caller, hotel).of_room_type(room_type).get::<RatePlanInput>(&rate_plan_id).await
     }
 
     /// Change a rate plan
@@ -100,11 +89,9 @@ impl Api {
     async fn update_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
         /// If true, nothing changes: the response shows the rate plan as it would be
@@ -112,10 +99,8 @@ impl Api {
         dry_run: Parameter<bool>,
         change: Unchecked<Update<RatePlanInput>, true>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?
-            .of_room_type(&room_type_id)?
-            .if_match(if_match.0.as_ref())?
-            .dry_run(dry_run.0);
+        let entries =
+            Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect).dry_run(dry_run.0);
         entries.update::<RatePlanInput>(&rate_plan_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -130,17 +115,13 @@ impl Api {
     async fn remove_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room type
-        room_type_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?
-            .of_room_type(&room_type_id)?
-            .if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect);
         entries.remove::<RatePlanInput>(&rate_plan_id).await
     }
 
@@ -151,12 +132,11 @@ impl Api {
     async fn list_extras(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<Extra>>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.list::<Extra>(limit.0, paging).await
+        Entries::of(&self.0, &caller, hotel).list::<Extra>(limit.0, paging).await
     }
 
     /// Add an extra
@@ -166,12 +146,11 @@ impl Api {
     async fn add_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<Extra>,
     ) -> Result<Created<Schema<Extra>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.create::<Extra>(new.0).await
     }
 
@@ -182,12 +161,11 @@ impl Api {
     async fn get_extra(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The extra
         extra_id: Path<String>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.get::<Extra>(&extra_id).await
+        Entries::of(&self.0, &caller, hotel).get::<Extra>(&extra_id).await
     }
 
     /// Change an extra
@@ -197,9 +175,8 @@ impl Api {
     async fn update_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The extra
         extra_id: Path<String>,
         /// If true, nothing changes: the response shows the extra as it would be
@@ -207,8 +184,7 @@ impl Api {
         dry_run: Parameter<bool>,
         change: Unchecked<Update<Extra>, true>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
-        let entries =
-            Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?.dry_run(dry_run.0);
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect).dry_run(dry_run.0);
         entries.update::<Extra>(&extra_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -219,13 +195,12 @@ impl Api {
     async fn remove_extra(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The extra
         extra_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.remove::<Extra>(&extra_id).await
     }
 
@@ -236,12 +211,11 @@ impl Api {
     async fn list_promotions(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<PromotionRule>>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.list::<Promotion>(limit.0, paging).await
+        Entries::of(&self.0, &caller, hotel).list::<Promotion>(limit.0, paging).await
     }
 
     /// Add a promotion code
@@ -251,12 +225,11 @@ impl Api {
     async fn add_promotion(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<PromotionRule>,
     ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.create::<Promotion>(new.0.into()).await
     }
 
@@ -271,12 +244,11 @@ impl Api {
     async fn get_promotion(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.get::<Promotion>(&promo_code).await
+        Entries::of(&self.0, &caller, hotel).get::<Promotion>(&promo_code).await
     }
 
     /// Change a promotion code
@@ -290,14 +262,13 @@ impl Api {
     async fn update_promotion(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
         change: Unchecked<Update<PromotionRule>, true>,
     ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.update::<Promotion>(&promo_code, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -312,13 +283,12 @@ impl Api {
     async fn remove_promotion(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.remove::<Promotion>(&promo_code).await
     }
 }

@@ -1,6 +1,8 @@
 //! A hotel in the list of the caller's hotels.
 
+use api_types::Id;
 use contracts::reservations::HotelSummary;
+use domain::HotelId;
 use poem_openapi::Object;
 
 /// A hotel without its settings.
@@ -8,7 +10,7 @@ use poem_openapi::Object;
 #[oai(rename = "HotelSummary")]
 pub(super) struct HotelSummaryResponse {
     /// `htl_…`
-    id: String,
+    id: Id<HotelId>,
     /// Its key in imports.
     reference: String,
     /// Its name.
@@ -32,7 +34,7 @@ impl From<HotelSummary> for HotelSummaryResponse {
         let HotelSummary { id, reference, name, city, country, time_zone, currency, active, updated_at } =
             hotel;
         Self {
-            id: id.to_string(),
+            id: Id(id),
             reference,
             name,
             city,

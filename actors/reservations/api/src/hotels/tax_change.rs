@@ -1,8 +1,8 @@
 //! The effect of a hotel's new taxes on its reservations.
 
-use api_types::Balance;
+use api_types::{Balance, Id};
 use contracts::reservations::{RetaxedReservation, TaxPreview, TaxProgress};
-use domain::Currency;
+use domain::{Currency, ReservationId};
 use poem_openapi::Object;
 
 /// The reservations that would get other taxes.
@@ -22,7 +22,7 @@ pub(super) struct TaxChangePreview {
 #[derive(Debug, Clone, Object)]
 struct TaxChangeReservation {
     /// Its id.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The day of arrival.
     check_in: edge::Date,
     /// The change in its charges.
@@ -32,7 +32,7 @@ struct TaxChangeReservation {
 impl TaxChangePreview {
     pub fn new(preview: TaxPreview, currency: Currency) -> Self {
         let shown = |one: RetaxedReservation| TaxChangeReservation {
-            reservation_id: one.reservation.to_string(),
+            reservation_id: Id(one.reservation),
             check_in: api_types::date(one.check_in),
             difference: Balance::new(one.difference, currency),
         };

@@ -1,10 +1,11 @@
 //! The bill to hand over.
 
-use api_types::scope;
+use api_types::{PathId, Scoped};
 use contracts::reservations::{GetCompany, GetReservation, Payer, Refusal};
+use domain::ReservationId;
 use edge::{ApiError, Pdf, Problem, SignedIn, problem_types};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use reservations::Bill;
 
 use crate::{Shared, Tag, problem};
@@ -20,14 +21,12 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/bill.pdf", method = "get", operation_id = "getBill")]
     async fn bill(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "GetCompany::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
         #[oai(validator(min_length = 1, max_length = 64))]
         payer: Parameter<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let found = self.0.call(&caller.call(), GetReservation { reservation }).await?;
         if !found.was_confirmed() {
             return Err(problem(Refusal::WrongStatus { status: found.status() }).into());

@@ -1,13 +1,13 @@
 //! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
 
-use api_types::{OptionalBody, scope};
+use api_types::{OptionalBody, PathId, Scoped};
 use contracts::reservations::{PaymentLinkCreate, RequestPayment, RetryCharge, SavedCardCharge, WaiveFees};
-use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use domain::ReservationId;
+use edge::{ApiError, Expected, SignedIn, WithETag};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -24,14 +24,11 @@ impl Api {
     )]
     async fn send_link(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "RequestPayment::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         link: OptionalBody<PaymentLinkCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let call = caller.call();
         let amount = match link.0.amount {
             Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
@@ -52,14 +49,11 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "RetryCharge::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         charge: OptionalBody<SavedCardCharge>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let call = caller.call();
         let amount = match charge.0.amount {
             Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
@@ -75,13 +69,10 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/waive-fees", method = "post", operation_id = "waiveFees")]
     async fn waive_fees(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "WaiveFees::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let found = self.0.call(&caller.call(), WaiveFees { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }

@@ -1,20 +1,21 @@
 //! Staff puts a bill right: write-offs, split charges, explained refunds, and reinstated cancellations.
 
-use api_types::{Body, OptionalBody, Payer, scope};
+use api_types::{Body, OptionalBody, PathId, Payer, Scoped, scope};
 use contracts::reservations::{
     ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, RefundExplain, Reinstate, SplitLine,
     WriteOff, WriteOffInput,
 };
 use domain::input::{Amount, PositiveAmount};
-use edge::{ApiError, Created, IfMatch, SignedIn, WithETag};
+use domain::{ReservationId, StayId};
+use edge::{ApiError, Created, Expected, SignedIn, WithETag};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::Path;
 
 use super::postings::{created, problem_at};
 use crate::reservation::folio::{Folio, FolioLine};
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -61,13 +62,11 @@ impl Api {
     )]
     async fn write_off(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "WriteOff::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<WriteOffCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let WriteOffCreate { part, payer } = new.0;
         let call = caller.call();
         let request = WriteOff {
@@ -76,7 +75,7 @@ impl Api {
             kind: part.kind,
             reason: part.why.reason,
             payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
-            expect: expected_version(if_match.0.as_ref())?,
+            expect,
         };
         Ok(created(self.0.call(&call, request).await?))
     }
@@ -95,22 +94,20 @@ impl Api {
     )]
     async fn split(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SplitLine::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The line
         line_number: Path<u32>,
         part: Body<FolioLineSplit>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let FolioLineSplit { amount, payer } = part.0;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let request = SplitLine {
             reservation,
             line: line_number.0,
             amount,
             payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
-            expect: expected_version(if_match.0.as_ref())?,
+            expect,
         };
         let changed = self.0.call(&caller.call(), request).await?;
         Ok(WithETag::new(changed.version.into(), changed.into()))
@@ -127,20 +124,14 @@ impl Api {
     )]
     async fn explain_refund(
         &self,
-        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ExplainRefund::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         choice: Body<RefundExplain>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let RefundExplain { payment_id, beyond_credit, why } = choice.0;
-        let request = ExplainRefund {
-            reservation: api_types::id_in_path(&reservation_id)?,
-            payment: payment_id,
-            beyond_credit,
-            reason: why.reason,
-            expect: expected_version(if_match.0.as_ref())?,
-        };
+        let request =
+            ExplainRefund { reservation, payment: payment_id, beyond_credit, reason: why.reason, expect };
         let call = caller.call();
         let refused = |refusal| problem_at("/beyond_credit", refusal);
         let found =
@@ -162,17 +153,12 @@ impl Api {
     async fn correct_external_amount(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<ExternalAmountCorrect>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let ExternalAmountCorrect { kind, amount } = new.0;
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let request = PostLine {
-            expect: expected_version(if_match.0.as_ref())?,
-            ..PostLine::new(reservation, NewLine::External { kind, amount })
-        };
+        let request = PostLine { expect, ..PostLine::new(reservation, NewLine::External { kind, amount }) };
         let changed = self.0.call(&caller.call(), request).await?.reservation;
         Ok(WithETag::new(changed.version.into(), changed.into()))
     }
@@ -188,15 +174,14 @@ impl Api {
     async fn reinstate_stay(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The id that the room had
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
-        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let stay = api_types::stay_in_path(reservation, stay)?;
+        let (call, expect) = (caller.call(), expect);
         let found =
             self.0.call(&call, contracts::reservations::ReinstateRoom { reservation, stay, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
@@ -216,17 +201,12 @@ impl Api {
     )]
     async fn reinstate(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "Reinstate::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         why: OptionalBody<ReasonInput>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let request = Reinstate {
-            reservation: api_types::id_in_path(&reservation_id)?,
-            reason: why.0.reason,
-            expect: expected_version(if_match.0.as_ref())?,
-        };
+        let request = Reinstate { reservation, reason: why.0.reason, expect };
         let call = caller.call();
         let found = self.0.call(&call, request).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))

@@ -1,10 +1,11 @@
 //! The lines of all folios of a hotel.
 
-use api_types::scope;
+use api_types::{PathId, Scoped};
 use contracts::reservations::{BooksFilter, ListFolioLines};
+use domain::HotelId;
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use crate::reservation::folio::FolioLine;
 use crate::{Shared, Tag};
@@ -21,9 +22,8 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListFolioLines::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only with this `date` or a later one
         from: Parameter<Option<edge::Date>>,
         /// Only with this `date` or an earlier one
@@ -33,7 +33,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<FolioLine>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let filter = books_filter(from.0, to.0, updated_since.0)?;
         let cursors = self.0.cursors.of(&caller);
         let list = ("listFolioLines", hotel, filter);

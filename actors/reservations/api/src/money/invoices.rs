@@ -1,23 +1,23 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Balance, Body, Money, Payer, Schema, scope};
+use api_types::{Balance, Body, Id, Money, PathId, Payer, Schema, Scoped, scope};
 use contracts::reservations::{
     self, Buyer, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     LineNumbers, ListInvoices, ListReservationInvoices,
 };
-use domain::Percent;
 use domain::input::{Amount, Language, PaymentDays};
+use domain::{CompanyId, HotelId, InvoiceId, Percent, ReservationId};
 use edge::{
-    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
+    ApiError, Created, Cursor, Expected, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
     Xml,
 };
 use input::Input;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 
 use super::folio_lines::books_filter;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 use ::reservations::invoice_xml;
 use ::reservations::{Described, described, invoice_file_name, invoice_pdf};
 
@@ -62,16 +62,16 @@ enum InvoiceKind {
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct Invoice {
     /// `inv_…`
-    id: String,
+    id: Id<InvoiceId>,
     /// Consecutive for each hotel, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
     /// begins with `TEST-`.
     number: String,
     /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
     kind: InvoiceKind,
     /// The reservation; absent on the invoice of a company.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The company whose account it is on.
-    company_id: Option<String>,
+    company_id: Option<Id<CompanyId>>,
     /// Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one was full.
     incomplete: Option<bool>,
     /// The local date of its issue.
@@ -107,9 +107,9 @@ pub(crate) struct Invoice {
     /// The part that is still to be paid.
     open: Money,
     /// Of a credit note: the invoice that it cancels.
-    cancels_id: Option<String>,
+    cancels_id: Option<Id<InvoiceId>>,
     /// Of an invoice: the credit note that has cancelled it.
-    credit_note_id: Option<String>,
+    credit_note_id: Option<Id<InvoiceId>>,
     /// SHA-256 of its content with `previous_hash`, in hexadecimal.
     hash: String,
     /// The `hash` of the hotel's previous document; zeros for the first.
@@ -129,7 +129,7 @@ struct InvoiceLine {
     /// As on the document.
     description: String,
     /// The reservation, on the invoice of a company.
-    reservation_id: Option<String>,
+    reservation_id: Option<Id<ReservationId>>,
     /// The date of the first charge.
     from: edge::Date,
     /// The date of the last charge; for nights, the morning after the last.
@@ -180,7 +180,7 @@ impl From<InvoiceStatus> for Invoice {
         let content = &invoice.content;
         let line = |Described { line, text, reservation }: Described<'_>| InvoiceLine {
             description: text,
-            reservation_id: reservation.map(|id| id.to_string()),
+            reservation_id: reservation.map(Id),
             from: api_types::date(line.dates.0),
             to: api_types::date(line.dates.1),
             quantity: line.quantity,
@@ -206,11 +206,11 @@ impl From<InvoiceStatus> for Invoice {
         };
         let hexadecimal = |hash: [u8; 32]| hash.map(|byte| format!("{byte:02x}")).concat();
         Self {
-            id: content.id.to_string(),
+            id: Id(content.id),
             number: content.number.clone(),
             kind: if content.cancels.is_some() { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },
-            reservation_id: content.subject.reservation().map(|id| id.to_string()),
-            company_id: content.subject.company().map(|id| id.to_string()),
+            reservation_id: content.subject.reservation().map(Id),
+            company_id: content.subject.company().map(Id),
             incomplete: content.subject.company().map(|_| content.has_more),
             issued_on: api_types::date(content.issued_on),
             due_on: api_types::date(content.due_on),
@@ -228,8 +228,8 @@ impl From<InvoiceStatus> for Invoice {
             payments: content.payments.iter().map(payment).collect(),
             written_off: Money::new(content.written_off, content.currency),
             open: Money::new(open, content.currency),
-            cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
-            credit_note_id: credit_note.map(|note| note.id.to_string()),
+            cancels_id: content.cancels.as_ref().map(|invoice| Id(invoice.id)),
+            credit_note_id: credit_note.map(|note| Id(note.id)),
             hash: hexadecimal(invoice.hash),
             test: content.is_test,
             tax_document: !content.is_bill && !content.seller.vat_id.is_empty(),
@@ -250,14 +250,11 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
     async fn create(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "IssueInvoice::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let InvoiceCreate { buyer, payer, line_numbers, prepaid_amount, payment_days, language, plain_bill } =
             new.0;
         let hotel = self.0.call(&caller.call(), GetReservation { reservation }).await?.hotel;
@@ -289,12 +286,11 @@ impl Api {
     async fn of_reservation(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
-        let request = ListReservationInvoices { reservation: api_types::id_in_path(&reservation_id)? };
+        let request = ListReservationInvoices { reservation };
         let found = self.0.call(&caller.call(), request).await?;
         Ok(Json(
             paging
@@ -310,9 +306,8 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListInvoices::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only those with an open amount
         #[oai(default)]
         only_open: Parameter<bool>,
@@ -325,7 +320,6 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let only_open = only_open.0;
         let filter = books_filter(from.0, to.0, updated_since.0)?;
         let cursors = self.0.cursors.of(&caller);
@@ -351,10 +345,9 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The invoice or credit note
-        invoice_id: Path<String>,
+        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
     ) -> Result<WithETag<Invoice>, ApiError> {
-        let status = self.read(&caller, &invoice_id).await?.status;
+        let status = self.read(&caller, invoice).await?.status;
         Ok(WithETag::new(status.version(), status.into()))
     }
 
@@ -365,10 +358,9 @@ impl Api {
     async fn document(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The invoice or credit note
-        invoice_id: Path<String>,
+        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
     ) -> Result<Pdf, ApiError> {
-        let InvoiceDocument { status, issued, letterhead } = self.read(&caller, &invoice_id).await?;
+        let InvoiceDocument { status, issued, letterhead } = self.read(&caller, invoice).await?;
         let call = self.0.service_call().await?;
         let rendered = invoice_pdf(&self.0.client, &call, &status.invoice, &issued, &letterhead).await;
         let bytes = rendered.map_err(|failure| {
@@ -384,10 +376,9 @@ impl Api {
     async fn xml(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The invoice or credit note
-        invoice_id: Path<String>,
+        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
     ) -> Result<Xml, ApiError> {
-        let InvoiceDocument { status, issued, .. } = self.read(&caller, &invoice_id).await?;
+        let InvoiceDocument { status, issued, .. } = self.read(&caller, invoice).await?;
         let Some(xml) = invoice_xml(&status.invoice, &issued) else {
             let why = "This document has no XML, because it names no buyer or the hotel had no `vat_id`. Get its PDF, or issue a full \
                        invoice.";
@@ -403,26 +394,17 @@ impl Api {
     #[oai(path = "/invoices/:invoice_id/credit-note", method = "post", operation_id = "cancelInvoice")]
     async fn cancel(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The invoice or credit note
-        invoice_id: Path<String>,
+        #[oai(scope = "IssueCreditNote::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
+        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
     ) -> Result<Created<Invoice>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        Ok(created(
-            self.0
-                .call(
-                    &caller.call(),
-                    IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)?, expect },
-                )
-                .await?,
-        ))
+        Ok(created(self.0.call(&caller.call(), IssueCreditNote { invoice, expect }).await?))
     }
 }
 
 impl Api {
-    async fn read(&self, caller: &SignedIn, id: &str) -> Result<InvoiceDocument, ApiError> {
-        self.0.call(&caller.call(), GetInvoice { invoice: api_types::id_in_path(id)? }).await
+    async fn read(&self, caller: &SignedIn, invoice: InvoiceId) -> Result<InvoiceDocument, ApiError> {
+        self.0.call(&caller.call(), GetInvoice { invoice }).await
     }
 }
 

@@ -1,9 +1,10 @@
 //! Revenue without an invoice.
 
-use api_types::{Balance, Money, Payer, Schema, scope};
+use api_types::{Balance, Money, PathId, Payer, Schema, Scoped, scope};
 use contracts::reservations::{self, GetReservation, InvoiceGap, ListMissingInvoices, Position};
+use domain::{HotelId, ReservationId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
@@ -58,13 +59,11 @@ impl Api {
     )]
     async fn uninvoiced_reservations(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListMissingInvoices::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel = api_types::id_in_path::<domain::HotelId>(&hotel_id)?;
         let filters = ("listUninvoicedReservations", hotel);
         let cursors = self.0.cursors.of(&caller);
         let after = cursors.decode::<Position>(&filters, cursor.0)?;
@@ -87,10 +86,8 @@ impl Api {
     async fn uninvoiced_charges(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<Json<UninvoicedCharges>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let call = caller.call().masked();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         // The service has just verified the token.

@@ -1,14 +1,14 @@
 //! Staff decides who pays the charges of a folio.
 
-use api_types::{Body, Payer, RoutingPayer, scope};
+use api_types::{Body, PathId, Payer, RoutingPayer, Scoped};
 use contracts::reservations::{LineNumbers, MoveLines, Routing, SetRouting};
-use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use domain::ReservationId;
+use edge::{ApiError, Expected, SignedIn, WithETag};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use crate::reservation::folio::Folio;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -49,15 +49,12 @@ impl Api {
     )]
     async fn move_lines(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "MoveLines::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         moved: Body<FolioLinesMove>,
     ) -> Result<WithETag<Folio>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let payer = moved.0.payer.into_contract(reservation)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let request = MoveLines { reservation, lines: moved.0.line_numbers, payer, expect };
         let changed = self.0.call(&caller.call(), request).await?;
         Ok(WithETag::new(changed.version.into(), changed.into()))
@@ -74,15 +71,12 @@ impl Api {
     )]
     async fn set_routing(
         &self,
-        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SetRouting::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<FolioRoutingCreate>,
     ) -> Result<WithETag<Folio>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let FolioRoutingCreate { room_charges, other_charges, move_lines } = new.0;
-        let expect = expected_version(if_match.0.as_ref())?;
         let routing = Routing { rooms: room_charges.into(), others: other_charges.into() };
         let request = SetRouting { reservation, routing, moves_lines: move_lines, expect };
         let changed = self.0.call(&caller.call(), request).await?;

@@ -1,18 +1,18 @@
 //! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio.
 
-use api_types::{Body, OptionalBody, Payer, scope};
+use api_types::{Body, OptionalBody, PathId, Payer, Scoped, scope};
 use contracts::reservations::{
     ChargeInput, DiscountInput, GetFolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineNumbers,
     ListedItemInput, NewLine, PostLine, PostedLine, ReasonInput, Refusal, ReverseLine, TaxWaiverInput,
 };
-use domain::StayId;
-use edge::{ApiError, Created, IfMatch, Json, Problem, SignedIn, WithETag, problem_types};
+use domain::{ReservationId, StayId};
+use edge::{ApiError, Created, Expected, Json, Problem, SignedIn, WithETag, problem_types};
 use input::{Faults, Input, Text};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::Path;
 
 use crate::reservation::folio::{Folio, FolioLine};
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -92,12 +92,11 @@ impl Api {
     async fn charge(
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<FolioLineCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
-        let request = new.0.placement.request(&reservation_id, if_match.0.as_ref(), new.0.charge.into())?;
+        let request = new.0.placement.request(reservation, expect, new.0.charge.into())?;
         self.post(&caller, request, "/amount").await
     }
 
@@ -112,12 +111,11 @@ impl Api {
     async fn extra(
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<FolioExtraCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
-        let request = new.0.placement.request(&reservation_id, if_match.0.as_ref(), new.0.item.into())?;
+        let request = new.0.placement.request(reservation, expect, new.0.item.into())?;
         self.post(&caller, request, "/amount").await
     }
 
@@ -133,15 +131,14 @@ impl Api {
     async fn discount(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<FolioDiscountCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let FolioDiscountCreate { discount, line_numbers, placement } = new.0;
         let pointer = if discount.percent.is_some() { "/percent" } else { "/amount" };
         let line = discount.on(line_numbers.unwrap_or_default());
-        self.post(&caller, placement.request(&reservation_id, if_match.0.as_ref(), line)?, pointer).await
+        self.post(&caller, placement.request(reservation, expect, line)?, pointer).await
     }
 
     /// Waive tourist tax
@@ -156,12 +153,11 @@ impl Api {
     async fn waive_tax(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<FolioTaxWaiverCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
-        let request = new.0.placement.request(&reservation_id, if_match.0.as_ref(), new.0.waiver.into())?;
+        let request = new.0.placement.request(reservation, expect, new.0.waiver.into())?;
         self.post(&caller, request, "/exempt_persons").await
     }
 
@@ -175,13 +171,11 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "GetFolioLine::SCOPE")] caller: SignedIn,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The line
         line_number: Path<u32>,
     ) -> Result<Json<FolioLine>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let found = self.0.call(&caller.call(), GetFolioLine { reservation, line: line_number.0 }).await?;
         let reason = found.line.reason.clone();
         Ok(Json(FolioLine { reason, ..found.into() }))
@@ -199,16 +193,13 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "ReverseLine::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The line
         line_number: Path<u32>,
         why: OptionalBody<ReasonInput>,
     ) -> Result<WithETag<FolioLine>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let request = ReverseLine { reservation, line: line_number.0, reason: why.0.reason, expect };
         let Created { etag, value, .. } = created(self.0.call(&caller.call(), request).await?);
         Ok(WithETag { etag, value })
@@ -231,14 +222,12 @@ impl Api {
 impl Placement {
     fn request(
         self,
-        reservation: &str,
-        if_match: Option<&IfMatch>,
+        reservation: ReservationId,
+        expect: Option<u32>,
         line: NewLine,
     ) -> Result<PostLine, ApiError> {
-        let reservation = api_types::id_in_path(reservation)?;
         let stay = self.stay_id.map(|id| api_types::stay_in_body(reservation, id, "/stay_id")).transpose()?;
         let payer = self.payer.map(|payer| payer.into_contract(reservation)).transpose()?;
-        let expect = expected_version(if_match)?;
         Ok(PostLine { reservation, line, stay, reference: self.reference, expect, payer })
     }
 }

@@ -1,5 +1,6 @@
 //! Offers: the prices of a stay.
 
+use api_types::PathId;
 use contracts::reservations::{
     ExtraChoice, GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests,
 };
@@ -7,7 +8,7 @@ use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Page, Paging};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use crate::reservation::response::OfferItem;
 use crate::{Shared, Tag, problem};
@@ -30,8 +31,7 @@ impl Api {
         &self,
         caller: Caller,
         http: &poem::Request,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The check-in date, local to the hotel
         check_in: Parameter<edge::Date>,
         /// The check-out date
@@ -80,7 +80,6 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
         let children = api_types::party::children(children.0.as_deref())?;
         let id = reservation_id.0.as_deref();

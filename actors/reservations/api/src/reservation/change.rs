@@ -1,20 +1,20 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Body, Money, OptionalBody, scope};
+use api_types::{Body, Money, OptionalBody, PathId, Scoped};
 use contracts::reservations::{
     self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStay, GetReservation, Quote, StayChange,
     WithdrawChange,
 };
-use domain::ReservationId;
-use edge::{ApiError, ClientAddress, Created, IfMatch, SignedIn, WithETag};
+use domain::{ReservationId, StayId};
+use edge::{ApiError, ClientAddress, Created, Expected, SignedIn, WithETag};
 use input::{Input, Text};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use use_cases::changes;
 
 use super::response::ReservationResponse;
 use super::stays::ChosenOffers;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -131,20 +131,17 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/change", method = "post", operation_id = "changeReservation")]
     async fn change(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(scope = "ChangeStay::SCOPE")] caller: SignedIn,
         request: &poem::Request,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// If true, nothing changes: the response shows the cost of the change
         #[oai(default)]
         dry_run: Parameter<bool>,
         change: Body<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReservationChange { offer, fee, keep_price } = change.0;
         let quote = self.quote(reservation, &offer)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let change = ChangeStay { expect, penalty: fee, keep_price, ..ChangeStay::new(reservation, quote) };
         let call = caller.call();
         if dry_run.0 {
@@ -166,16 +163,13 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/stays", method = "post", operation_id = "addStays")]
     async fn add_stays(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "AddStays::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         new: Body<ChosenOffers>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let (quote, guest_names) = self.0.open_offers(new.0)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
         let location = format!("/v1/reservations/{reservation}");
         let version = added.version.into();
@@ -194,21 +188,19 @@ impl Api {
     )]
     async fn cancel_stay(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "CancelRoom::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The room, from `stays`
-        stay_id: Path<String>,
+        #[oai(name = "stay_id")]
+        PathId(stay): PathId<StayId>,
         /// If true, nothing changes: the response shows the cost
         #[oai(default)]
         dry_run: Parameter<bool>,
         cancellation: OptionalBody<StayCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let cancel = CancelRoom {
             reservation,
             expect,
@@ -234,13 +226,10 @@ impl Api {
     )]
     async fn withdraw(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "WithdrawChange::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let found = self.0.call(&caller.call(), WithdrawChange { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }

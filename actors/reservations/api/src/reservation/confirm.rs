@@ -1,16 +1,16 @@
 //! Confirms a hold for which nothing is due now.
 
-use api_types::{OptionalBody, scope};
+use api_types::{OptionalBody, PathId, scope};
 use contracts::reservations::{Awaited, EmailCode, GetReservation, Reservation, UnpaidLimit};
-use edge::{ApiError, IfMatch, Problem, SignedIn, WithETag, problem_types};
+use domain::ReservationId;
+use edge::{ApiError, Expected, Problem, SignedIn, WithETag, problem_types};
 use group::Failure;
 use input::{Code, Input, Shape};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use super::response::ReservationResponse;
 use crate::reservation::enquiries::with_enquiry_url;
-use crate::{Shared, Tag, expected_version, problems};
+use crate::{Shared, Tag, problems};
 
 pub(crate) struct Api(pub Shared);
 
@@ -55,13 +55,10 @@ impl Api {
     async fn confirm(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         proof: OptionalBody<ReservationConfirm>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
         let ReservationConfirm { email_code: code, by_transfer } = proof.0;
         let call = caller.call();
         let found = use_cases::confirmation::confirm(

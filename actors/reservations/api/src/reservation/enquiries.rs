@@ -1,6 +1,6 @@
 //! Enquiries: a guest who cannot book asks for rooms, and staff answers.
 
-use api_types::{Body, Members, id_in_path, scope};
+use api_types::{Body, Id, Members, PathId, Scoped, scope};
 use contracts::reservations::{
     self as contract, DismissEnquiries, ENQUIRIES_MAX, EnquiryDetails, GetEnquiry, ListEnquiries,
     SendEnquiry, SentEnquiry,
@@ -10,7 +10,7 @@ use edge::{
     ApiError, ClientAddress, CreatedUnversioned, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn,
 };
 use input::{Input, List};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 
 use crate::{Shared, Tag};
@@ -21,9 +21,9 @@ pub(crate) struct Api(pub Shared);
 #[derive(Clone, Object)]
 struct Enquiry {
     /// `enq_…`
-    id: String,
+    id: Id<EnquiryId>,
     /// The hotel.
-    hotel_id: String,
+    hotel_id: Id<HotelId>,
     #[oai(flatten)]
     details: Members<EnquiryDetails>,
     /// When it was sent.
@@ -35,8 +35,8 @@ struct Enquiry {
 impl From<contract::Enquiry> for Enquiry {
     fn from(enquiry: contract::Enquiry) -> Self {
         Self {
-            id: enquiry.id.to_string(),
-            hotel_id: enquiry.hotel.to_string(),
+            id: Id(enquiry.id),
+            hotel_id: Id(enquiry.hotel),
             details: enquiry.details.into(),
             created_at: enquiry.created_at.into(),
             expires_at: enquiry.expires_at.into(),
@@ -70,11 +70,9 @@ impl Api {
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<EnquiryDetails>,
     ) -> Result<CreatedUnversioned<Enquiry>, ApiError> {
-        let hotel: HotelId = id_in_path(&hotel_id)?;
         let details = new.0;
         let address = self.0.visitor_limits.hashed(ClientAddress::of(request));
         let send = SendEnquiry { hotel, details: details.clone(), address };
@@ -90,13 +88,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/enquiries", method = "get", operation_id = "listEnquiries")]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListEnquiries::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Enquiry>>, ApiError> {
-        let hotel: HotelId = id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         let list = ("listEnquiries", hotel);
         let after: Option<EnquiryId> = cursors.decode(&list, cursor.0)?;
@@ -111,13 +107,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/enquiries/:enquiry_id", method = "get", operation_id = "getEnquiry")]
     async fn enquiry(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The enquiry
-        enquiry_id: Path<String>,
+        #[oai(scope = "GetEnquiry::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "enquiry_id")] PathId(enquiry): PathId<EnquiryId>,
     ) -> Result<Json<Enquiry>, ApiError> {
-        let request = GetEnquiry { hotel: id_in_path(&hotel_id)?, enquiry: id_in_path(&enquiry_id)? };
+        let request = GetEnquiry { hotel, enquiry };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
     }
 
@@ -127,12 +121,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/enquiries/dismiss", method = "post", operation_id = "dismissEnquiries")]
     async fn dismiss(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "DismissEnquiries::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         chosen: Body<EnquiryDismiss>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = id_in_path(&hotel_id)?;
         let enquiries = chosen.0.enquiry_ids;
         self.0.call(&caller.call(), DismissEnquiries { hotel, enquiries }).await?;
         Ok(NoContent)

@@ -1,8 +1,8 @@
 //! Folios in responses.
 
-use api_types::{Balance, Payer, RoutingPayer, Schema, Tax};
+use api_types::{Balance, Id, Payer, RoutingPayer, Schema, Tax};
 use contracts::reservations::{self, FolioItem, Reservation, WriteOffKind};
-use domain::{ReservationId, StayId};
+use domain::{InvoiceId, PaymentId, ReservationId, StayId};
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
@@ -78,7 +78,7 @@ pub struct FolioLine {
     /// The taxes in `amount`.
     pub taxes: Vec<FolioTax>,
     /// The stay that it is for; absent if it is for the whole booking.
-    pub stay_id: Option<String>,
+    pub stay_id: Option<Id<StayId>>,
     /// Who pays the charge, or for whom the payment or refund is.
     pub payer: Schema<Payer>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
@@ -90,7 +90,7 @@ pub struct FolioLine {
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
     pub paid_at_hotel: Option<bool>,
     /// The payment, of a payment, a refund or a chargeback.
-    pub payment_id: Option<String>,
+    pub payment_id: Option<Id<PaymentId>>,
     /// The number of the line that this one reverses.
     pub reverses_line_number: Option<u32>,
     /// Of a discount, a waived fee or a share: its part of each line that it is for. Its `taxes` are those of these parts.
@@ -103,11 +103,11 @@ pub struct FolioLine {
     /// The reference with which it was posted.
     pub reference: Option<String>,
     /// The valid invoice that it is on.
-    pub invoice_id: Option<String>,
+    pub invoice_id: Option<Id<InvoiceId>>,
     /// When it was posted.
     pub posted_at: edge::Instant,
     /// The reservation. Only in the list of a hotel's lines, and from `getFolioLine`.
-    pub reservation_id: Option<String>,
+    pub reservation_id: Option<Id<ReservationId>>,
     /// The currency of its amounts. Only in the list of a hotel's lines, and from `getFolioLine`.
     pub currency: Option<String>,
     /// Of a gift voucher or a tip, which is no revenue.
@@ -142,7 +142,7 @@ impl Folio {
         let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
-            let invoice_id = reservation.invoice_of_line(number).map(|id| id.to_string());
+            let invoice_id = reservation.invoice_of_line(number);
             let shown = FolioLine::new(reservation.id, number, line.clone(), invoice_id);
             if is_staff {
                 FolioLine { reason: line.reason.clone(), ..shown }
@@ -176,7 +176,7 @@ impl FolioLine {
         reservation: ReservationId,
         number: u32,
         line: reservations::FolioLine,
-        invoice_id: Option<String>,
+        invoice: Option<InvoiceId>,
     ) -> Self {
         let kind = match &line.item {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
@@ -213,11 +213,11 @@ impl FolioLine {
             payment_id: match line.item {
                 FolioItem::Payment { payment }
                 | FolioItem::Refund { payment, .. }
-                | FolioItem::Chargeback { payment } => Some(payment.to_string()),
+                | FolioItem::Chargeback { payment } => Some(Id(payment)),
                 _ => None,
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
-            stay_id: line.stay.map(|stay| StayId::new(reservation, stay).to_string()),
+            stay_id: line.stay.map(|stay| Id(StayId::new(reservation, stay))),
             payer: Payer::shown(reservation, line.payer),
             moved_from_line_number: line.moved_from,
             split_from_line_number: line.split_from,
@@ -229,7 +229,7 @@ impl FolioLine {
             },
             reverses_line_number: line.reverses,
             reference: line.reference.map(|reference| reference.text),
-            invoice_id,
+            invoice_id: invoice.map(Id),
             posted_at: line.posted_at.into(),
             reservation_id: None,
             currency: None,
@@ -240,14 +240,9 @@ impl FolioLine {
 impl From<reservations::ListedLine> for FolioLine {
     fn from(listed: reservations::ListedLine) -> Self {
         Self {
-            reservation_id: Some(listed.reservation.to_string()),
+            reservation_id: Some(Id(listed.reservation)),
             currency: Some(listed.currency.to_string()),
-            ..Self::new(
-                listed.reservation,
-                listed.number,
-                listed.line,
-                listed.invoice.map(|id| id.to_string()),
-            )
+            ..Self::new(listed.reservation, listed.number, listed.line, listed.invoice)
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Operations on reservations: create, read, change, cancel, and their documents.
 
-use api_types::{Body, OptionalBody, Update, scope};
+use api_types::{Body, OptionalBody, PathId, Scoped, Update, scope};
 use contracts::reservations::{
     Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
     ListReservations, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, UpdateReservation,
@@ -8,12 +8,12 @@ use contracts::reservations::{
 };
 use domain::{HotelId, ReservationId};
 use edge::{
-    ApiError, Caller, ClientAddress, Created, Cursor, IfMatch, Json, Limit, NoContent, Page, SignedIn,
+    ApiError, Caller, ClientAddress, Created, Cursor, Expected, Json, Limit, NoContent, Page, SignedIn,
     Unchecked, WithETag,
 };
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use protocol::Timestamp;
 use use_cases::booking::{self, NewBooking};
 use use_cases::congestion::Channel;
@@ -21,7 +21,7 @@ use use_cases::congestion::Channel;
 use super::bodies::{ReservationCancel, ReservationCreate, ReservationUpdate, change_guest};
 use super::folio::Folio;
 use super::response::ReservationResponse;
-use crate::{ReservationStatus, Shared, Tag, expected_version};
+use crate::{ReservationStatus, Shared, Tag};
 use reservations::documents;
 use reservations::documents::ics;
 
@@ -84,7 +84,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)]
     async fn list(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "ListReservations::SCOPE")] caller: SignedIn,
         /// Only reservations of this hotel, for its staff
         #[oai(validator(max_length = 64))]
         hotel_id: Parameter<Option<String>>,
@@ -144,13 +144,12 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let found = self.find(&caller, reservation, key.0).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 
@@ -162,14 +161,13 @@ impl Api {
     async fn folio(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let reader = caller.unverified_principal().filter(|_| key.0.is_none());
-        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let found = self.find(&caller, reservation, key.0).await?;
         Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, &found)))
     }
 
@@ -179,14 +177,11 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id", method = "patch", operation_id = "updateReservation")]
     async fn update(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "UpdateReservation::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expected): Expected,
+        #[oai(name = "reservation_id")] PathId(id): PathId<ReservationId>,
         body: Unchecked<Update<ReservationUpdate>, true>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let expected = expected_version(if_match.0.as_ref())?;
-        let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
         // Nested objects are merged with the booker as read here, so no other change may happen in between.
         let found = if body.0["guest"].is_object() || body.0["invoice_address"].is_object() {
@@ -232,15 +227,12 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
     async fn cancel(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "Cancel::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         cancellation: OptionalBody<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let ReservationCancel { fee: penalty, refund_at_day_end: refunds_at_day_end } = cancellation.0;
         let cancelled =
             self.0.call(&call, Cancel { reservation, expect, penalty, refunds_at_day_end }).await?;
@@ -259,14 +251,13 @@ impl Api {
     async fn confirmation(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<edge::Pdf, ApiError> {
         let by_link = key.0.is_some();
-        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let found = self.find(&caller, reservation, key.0).await?;
         let link = if by_link {
             self.0.links.secret_link(found.link())
         } else {
@@ -297,13 +288,12 @@ impl Api {
     async fn calendar(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<edge::Calendar, ApiError> {
-        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let found = self.find(&caller, reservation, key.0).await?;
         let call = self.0.service_call().await?;
         let hotel = self.0.hotel(&call, found.hotel).await?;
         let text = ics::calendar_file(&self.0.links, &found, &hotel);
@@ -321,14 +311,11 @@ impl Api {
     )]
     async fn send_link(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "SendLink::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
-        let expect = expected_version(if_match.0.as_ref())?;
         let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
     }
@@ -344,21 +331,22 @@ impl Api {
     )]
     async fn revoke_links(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(scope = "RevokeLinks::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         self.0.call(&caller.call(), RevokeLinks { reservation, expect }).await?;
         Ok(NoContent)
     }
 }
 
 impl Api {
-    async fn find(&self, caller: &Caller, id: &str, key: Option<String>) -> Result<Reservation, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(id)?;
+    async fn find(
+        &self,
+        caller: &Caller,
+        reservation: ReservationId,
+        key: Option<String>,
+    ) -> Result<Reservation, ApiError> {
         match key {
             Some(tag) => self.0.call(&caller.call(), GetReservationByLink { reservation, tag }).await,
             None => self.0.call(&caller.call(), GetReservation { reservation }).await,
@@ -398,11 +386,9 @@ impl Api {
         if unavailable {
             return problem.with("alternatives", &alternatives).into();
         }
-        let room_type = quote.room_type.to_string();
-        let plan = quote.rate_plan.to_string();
         let is_same = |offer: &&super::response::OfferItem| {
-            (&offer.room_type_id, &offer.rate_plan_id, offer.parts.is_none())
-                == (&room_type, &plan, quote.combined.is_empty())
+            (offer.room_type_id.0, offer.rate_plan_id.0, offer.parts.is_none())
+                == (quote.room_type, quote.rate_plan, quote.combined.is_empty())
         };
         match alternatives.iter().find(is_same) {
             Some(fresh) => problem.with("offer", &fresh.offer).with("fresh_offer", fresh).into(),

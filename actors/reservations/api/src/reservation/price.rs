@@ -1,21 +1,21 @@
 //! Staff agrees a price after the booking.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, scope};
 use contracts::reservations::{
     AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetReservation, PreviewPrice, Refusal,
 };
 use domain::input::Amount;
 use domain::{ReservationId, StayId};
 use edge::scope::AllScopes;
-use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use edge::{ApiError, Expected, SignedIn, WithETag};
 use group::Failure;
 use input::{Faults, Input, Text};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 
 use super::change;
 use super::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, problem};
 
 pub(crate) struct Api(pub Shared);
 
@@ -54,16 +54,13 @@ impl Api {
     async fn agree(
         &self,
         #[oai(scope = "DESK_AND_REFUNDS")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         /// If true, nothing changes: the response shows the difference
         #[oai(default)]
         dry_run: Parameter<bool>,
         agreed: Body<PriceAgreement>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let changes = change::Api(self.0.clone());
         let PriceAgreement { amount, per, stay_id, offer } = agreed.0;
         let quote = offer.map(|offer| changes.quote(reservation, &offer)).transpose()?;

@@ -1,10 +1,12 @@
 //! Offers and reservations in responses.
 
 use api_types::{
-    Balance, BookedExtra, Money, Nightly, ReservationGuest, Schema, Tax, TaxAtHotel, TimelineEntry,
+    Balance, BookedExtra, Id, Money, Nightly, ReservationGuest, Schema, Tax, TaxAtHotel, TimelineEntry,
 };
 use contracts::reservations::{self, BookingNumber, ChangeOffer, InvoiceAddress, Offer, Quote, Reservation};
-use domain::{Date, ReservationId, RoomTypeId, StayId};
+use domain::{
+    BlockId, CompanyId, Date, GuestId, HotelId, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayId,
+};
 use poem_openapi::Object;
 use protocol::Timestamp;
 use token::Seal;
@@ -20,9 +22,9 @@ use crate::ReservationStatus;
 #[oai(rename = "Offer", skip_serializing_if_is_none)]
 pub struct OfferItem {
     /// The room type.
-    pub room_type_id: String,
+    pub room_type_id: Id<RoomTypeId>,
     /// The rate plan.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// The names of the room type and the rate plan.
     pub name: String,
     /// The name of the room type.
@@ -87,8 +89,8 @@ impl OfferItem {
             }
         };
         Self {
-            room_type_id: quote.room_type.to_string(),
-            rate_plan_id: quote.rate_plan.to_string(),
+            room_type_id: Id(quote.room_type),
+            rate_plan_id: Id(quote.rate_plan),
             name: format!("{}, {}", quote.room_name, quote.plan_name),
             room_type_name: quote.room_name.clone(),
             rate_plan_name: quote.plan_name.clone(),
@@ -122,7 +124,7 @@ impl OfferItem {
 fn nightly(quote: &Quote, room_type_on: impl Fn(Date) -> Option<RoomTypeId>) -> Vec<Nightly> {
     let nightly = |(night, amount)| {
         let other = room_type_on(night).filter(|room_type| *room_type != quote.room_type);
-        Nightly { date: api_types::date(night), amount, room_type_id: other.map(|id| id.to_string()) }
+        Nightly { date: api_types::date(night), amount, room_type_id: other.map(Id) }
     };
     quote.priced_nights().map(nightly).collect()
 }
@@ -155,7 +157,7 @@ pub struct RefundResponse {
 #[derive(Debug, Clone, Object)]
 pub struct UnexplainedRefund {
     /// The payment.
-    pub payment_id: String,
+    pub payment_id: Id<PaymentId>,
     /// The part, in minor units.
     pub amount: i64,
     /// The currency code (ISO 4217).
@@ -176,7 +178,7 @@ pub enum CancelledBy {
 #[oai(rename = "Reservation", skip_serializing_if_is_none)]
 pub struct ReservationResponse {
     /// Its id.
-    pub id: String,
+    pub id: Id<ReservationId>,
     /// The booking number that the guest has, short enough to be said over the phone.
     pub booking_number: String,
     /// Whether it was made with a test bank, or at a demo hotel.
@@ -184,11 +186,11 @@ pub struct ReservationResponse {
     /// The status.
     pub status: ReservationStatus,
     /// The hotel.
-    pub hotel_id: String,
+    pub hotel_id: Id<HotelId>,
     /// The room type; for different rooms, of the first. See `stays`.
-    pub room_type_id: String,
+    pub room_type_id: Id<RoomTypeId>,
     /// The rate plan; for different rooms, of the first.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// The name of the room type at the time of booking.
     pub room_type_name: String,
     /// The name of the rate plan at the time of booking.
@@ -206,7 +208,7 @@ pub struct ReservationResponse {
     /// The guest.
     pub guest: ReservationGuest,
     /// The guest's record at the hotel, once the reservation is confirmed. Only for its staff with `reservations:read`.
-    pub guest_id: Option<String>,
+    pub guest_id: Option<Id<GuestId>>,
     /// Special requests.
     pub requests: Option<String>,
     /// The booker's own reference.
@@ -247,17 +249,17 @@ pub struct ReservationResponse {
     /// omitted if there are none.
     pub unexplained_refunds: Option<Vec<UnexplainedRefund>>,
     /// The open payment, or the first that succeeded.
-    pub payment_id: Option<String>,
+    pub payment_id: Option<Id<PaymentId>>,
     /// When the hold ends; only while held.
     pub hold_expires_at: Option<edge::Instant>,
     /// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
     pub option_until: Option<edge::Date>,
     /// The company that has booked, or whose rate it has.
-    pub company_id: Option<String>,
+    pub company_id: Option<Id<CompanyId>>,
     /// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
     pub company_total: Option<Money>,
     /// The block that it is a pick-up of.
-    pub block_id: Option<String>,
+    pub block_id: Option<Id<BlockId>>,
     /// The refund if the guest or partner cancelled it now.
     pub refund_if_cancelled_now: Money,
     /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
@@ -326,8 +328,7 @@ impl ReservationResponse {
         let totals = reservation.totals();
         let fee = reservation.penalty();
         let refund = reservation.refund();
-        let payment_id =
-            reservation.dues.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
+        let payment_id = reservation.dues.open_payment.or(reservation.first_payment()).map(Id);
         let change = reservation.change().cloned().map(Into::into);
         let quote = reservation.price();
         let departed_on = reservation.departed_on().map(api_types::date);
@@ -344,7 +345,7 @@ impl ReservationResponse {
         let payout_due: i64 =
             if is_staff { reservation.payouts().map(|(_, amount)| amount).sum() } else { 0 };
         let unexplained = |payment: &reservations::ReceivedPayment| UnexplainedRefund {
-            payment_id: payment.id.to_string(),
+            payment_id: Id(payment.id),
             amount: payment.unexplained,
             currency: quote.currency.to_string(),
         };
@@ -361,13 +362,13 @@ impl ReservationResponse {
             total: money(refund_total),
         });
         Self {
-            id: id.to_string(),
+            id: Id(id),
             booking_number: BookingNumber::from(id).to_string(),
             test,
             status: status.into(),
-            hotel_id: quote.hotel.to_string(),
-            room_type_id: quote.room_type.to_string(),
-            rate_plan_id: quote.rate_plan.to_string(),
+            hotel_id: Id(quote.hotel),
+            room_type_id: Id(quote.room_type),
+            rate_plan_id: Id(quote.rate_plan),
             check_in: api_types::date(dates.check_in()),
             check_out: api_types::date(dates.check_out()),
             rooms: quote.rooms,
@@ -404,10 +405,10 @@ impl ReservationResponse {
             payment_id,
             hold_expires_at,
             option_until: reservation.terms.option_until.map(api_types::date),
-            guest_id: reservation.booker.guest_id.map(|guest| guest.to_string()),
-            company_id: reservation.billing.company.map(|company| company.to_string()),
+            guest_id: reservation.booker.guest_id.map(Id),
+            company_id: reservation.billing.company.map(Id),
             company_total: (company_total > 0).then(|| money(company_total)),
-            block_id: reservation.origin.block.map(|block| block.to_string()),
+            block_id: reservation.origin.block.map(Id),
             refund_if_cancelled_now,
             fee_if_cancelled_now: money(fee_now),
             cancelled_by,
@@ -419,7 +420,7 @@ impl ReservationResponse {
                 .timeline
                 .iter()
                 .map(|entry| TimelineEntry {
-                    stay_id: entry.stay.map(|stay| StayId::new(id, stay).to_string()),
+                    stay_id: entry.stay.map(|stay| Id(StayId::new(id, stay))),
                     ..TimelineEntry::new(entry.at, entry.event.as_str())
                 })
                 .collect(),

@@ -1,14 +1,13 @@
 //! The guest's review of a stay.
 
-use api_types::{Body, Review, scope};
+use api_types::{Body, PathId, Review, scope};
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
-use edge::{ApiError, IfMatch, Json, NoContent, SignedIn};
+use edge::{ApiError, Expected, Json, NoContent, SignedIn};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -22,13 +21,10 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
         review: Body<ReviewText>,
     ) -> Result<NoContent, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         self.0.call(&caller.call(), ReviewStay { reservation, content: review.0, expect }).await?;
         Ok(NoContent)
     }
@@ -40,10 +36,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The reservation
-        reservation_id: Path<String>,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
     ) -> Result<Json<Review>, ApiError> {
-        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;
         let found = self.0.review_of(reservation).await?;

@@ -1,10 +1,10 @@
 //! The rooms of a reservation or an offer, one by one.
 
-use api_types::Money;
+use api_types::{Id, Money};
 use contracts::reservations::{
     self as contract, ExtraChoice, GuestName, Night, PARTS_MAX, Quote, Reservation, Stay, StayState,
 };
-use domain::StayId;
+use domain::{GuestId, RatePlanId, RoomId, RoomTypeId, StayId};
 use edge::ApiError;
 use input::{Faults, Input, List, Text};
 use poem_openapi::{Enum, Object};
@@ -28,7 +28,7 @@ pub enum StayStatus {
 #[oai(skip_serializing_if_is_none)]
 pub struct ReservationStay {
     /// `sty_…`. A change keeps the ids of the rooms that it keeps.
-    pub id: String,
+    pub id: Id<StayId>,
     /// Its own status. That of the reservation follows from those of its stays.
     pub status: StayStatus,
     /// The date of its first night.
@@ -46,7 +46,7 @@ pub struct ReservationStay {
     /// Who sleeps there, if that is not the guest who has booked.
     pub guest_name: Option<String>,
     /// The record of `guest_name` at the hotel, like `guest_id` of the reservation.
-    pub guest_id: Option<String>,
+    pub guest_id: Option<Id<GuestId>>,
     /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
     pub nights: Vec<StayNight>,
 }
@@ -57,28 +57,28 @@ pub struct StayNight {
     /// The date on which it begins.
     pub date: edge::Date,
     /// The room type.
-    pub room_type_id: String,
+    pub room_type_id: Id<RoomTypeId>,
     /// The rate plan.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// The price of the room, in minor units, without the taxes that are added.
     pub amount: i64,
     /// The numbered room, once staff has chosen it or the guest has arrived. Partners do not get it.
     #[oai(skip_serializing_if_is_none)]
-    pub room_id: Option<String>,
+    pub room_id: Option<Id<RoomId>>,
 }
 
 pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
     let night = |stay: &Stay, night: &Night| StayNight {
         date: api_types::date(night.date),
-        room_type_id: night.room_type.to_string(),
-        rate_plan_id: night.rate_plan.to_string(),
+        room_type_id: Id(night.room_type),
+        rate_plan_id: Id(night.rate_plan),
         amount: night.price,
         room_id: night
             .room
             .filter(|_| {
                 matches!(stay.state, StayState::InHouse | StayState::Departed { .. }) || stay.is_room_locked
             })
-            .map(|room| room.to_string()),
+            .map(Id),
     };
     let stay = |(stay, status): (&Stay, contract::StayStatus)| {
         // A guest who leaves on the day of arrival has a room, and no night.
@@ -88,7 +88,7 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
             .iter()
             .filter(|night| night.date < check_out && reservation.stay(stay.number).is_some());
         ReservationStay {
-            id: StayId::new(reservation.id, stay.number).to_string(),
+            id: Id(StayId::new(reservation.id, stay.number)),
             status: status.into(),
             check_in: api_types::date(stay.check_in()),
             check_out: api_types::date(check_out),
@@ -97,7 +97,7 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
             room_type_name: stay.room_name.clone(),
             rate_plan_name: stay.plan_name.clone(),
             guest_name: stay.guest_name.clone(),
-            guest_id: stay.guest_id.map(|guest| guest.to_string()),
+            guest_id: stay.guest_id.map(Id),
             nights: nights.map(|one| night(stay, one)).collect(),
         }
     };
@@ -108,9 +108,9 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
 #[derive(Debug, Clone, Object)]
 pub struct OfferPart {
     /// The room type.
-    pub room_type_id: String,
+    pub room_type_id: Id<RoomTypeId>,
     /// The rate plan.
-    pub rate_plan_id: String,
+    pub rate_plan_id: Id<RatePlanId>,
     /// The name of the room type.
     pub room_type_name: String,
     /// The name of the rate plan.
@@ -128,8 +128,8 @@ pub struct OfferPart {
 impl From<&Quote> for OfferPart {
     fn from(part: &Quote) -> Self {
         Self {
-            room_type_id: part.room_type.to_string(),
-            rate_plan_id: part.rate_plan.to_string(),
+            room_type_id: Id(part.room_type),
+            rate_plan_id: Id(part.rate_plan),
             room_type_name: part.room_name.clone(),
             rate_plan_name: part.plan_name.clone(),
             rooms: part.rooms,

@@ -1,12 +1,13 @@
 //! Operations on the closures of rooms, and on their own calendar feeds.
 
-use api_types::{Body, scope};
+use api_types::{Body, Id, PathId, Scoped};
 use contracts::reservations::{
     self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
     Nights, ReplaceFeedKey,
 };
+use domain::{FeedId, HotelId, RoomId};
 use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
@@ -19,9 +20,9 @@ pub(crate) struct Api(pub Shared);
 #[derive(Debug, Object)]
 pub(super) struct Closure {
     /// The room.
-    room_id: String,
+    room_id: Id<RoomId>,
     /// The feed.
-    feed_id: String,
+    feed_id: Id<FeedId>,
     /// The name of the portal.
     channel: String,
     /// The first night.
@@ -34,7 +35,7 @@ impl From<reservations::Closure> for Closure {
     fn from(reservations::Closure { room, feed, channel, nights }: reservations::Closure) -> Self {
         let from = api_types::date(nights.from);
         let to = api_types::date(nights.to);
-        Self { room_id: room.to_string(), feed_id: feed.to_string(), channel, from, to }
+        Self { room_id: Id(room), feed_id: Id(feed), channel, from, to }
     }
 }
 
@@ -45,9 +46,9 @@ pub(crate) struct CalendarFeedTask {
     /// The reason.
     kind: CalendarFeedTaskKind,
     /// The feed.
-    feed_id: String,
+    feed_id: Id<FeedId>,
     /// Its room.
-    room_id: String,
+    room_id: Id<RoomId>,
     /// The first affected night. Absent if the task is about the whole feed.
     from: Option<edge::Date>,
     /// The last affected night.
@@ -72,13 +73,7 @@ impl From<&reservations::FeedTask> for CalendarFeedTask {
     fn from(task: &reservations::FeedTask) -> Self {
         let (from, to) =
             task.nights.span().map(|span| (api_types::date(span.from), api_types::date(span.to))).unzip();
-        Self {
-            kind: task.kind.into(),
-            feed_id: task.feed.to_string(),
-            room_id: task.room.to_string(),
-            from,
-            to,
-        }
+        Self { kind: task.kind.into(), feed_id: Id(task.feed), room_id: Id(task.room), from, to }
     }
 }
 
@@ -98,9 +93,8 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/closures", method = "get", operation_id = "listClosures")]
     async fn closures(
         &self,
-        #[oai(scope = "scope::ROOMS_READ", scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListClosures::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -108,7 +102,6 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Closure>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let found = self.0.call(&caller.call(), ListClosures { hotel, nights, rooms: None }).await?;
         Ok(Json(
@@ -129,15 +122,11 @@ impl Api {
     )]
     async fn book(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
+        #[oai(scope = "BookClosure::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
         new: Body<ClosureStay>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let feed = api_types::id_in_path(&feed_id)?;
         let stay = new.0;
         let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay }).await?;
         let location = format!("/v1/reservations/{}", booked.id);
@@ -156,14 +145,10 @@ impl Api {
     )]
     async fn dismiss(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The feed
-        feed_id: Path<String>,
+        #[oai(scope = "DismissFeedTasks::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let feed = api_types::id_in_path(&feed_id)?;
         self.0.call(&caller.call(), DismissFeedTasks { hotel, feed }).await?;
         Ok(NoContent)
     }
@@ -178,14 +163,10 @@ impl Api {
     )]
     async fn link(
         &self,
-        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "GetFeedKey::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let path = self.0.call(&caller.call(), GetFeedKey { hotel, room }).await?.path;
         Ok(Json(RoomCalendarLink { url: format!("{}{path}", self.0.links.root()) }))
     }
@@ -200,16 +181,12 @@ impl Api {
     )]
     async fn replace_link(
         &self,
-        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "ReplaceFeedKey::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         self.0.call(&caller.call(), ReplaceFeedKey { hotel, room }).await?;
-        self.link(caller, hotel_id, room_id).await
+        self.link(caller, PathId(hotel), PathId(room)).await
     }
 
     /// Get a room's calendar feed
@@ -224,10 +201,8 @@ impl Api {
     async fn calendar(
         &self,
         caller: Caller,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         /// The secret in the address of the feed
         #[oai(default, validator(max_length = 64))]
         key: Parameter<String>,
@@ -235,8 +210,6 @@ impl Api {
         #[oai(validator(max_length = 64))]
         feed_id: Parameter<Option<String>>,
     ) -> Result<edge::Calendar, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let feed = feed_id.0.as_deref().map(api_types::id_in_path).transpose()?;
         let BusyPeriods { periods, publication } =
             self.0.call(&caller.call(), ListBusyPeriods { hotel, room, key: key.0, feed }).await?;

@@ -1,6 +1,6 @@
 //! Operations of housekeeping and the kitchen: head counts, minibars and faults. They need no right to read reservations.
 
-use api_types::{Body, MealPlan, scope};
+use api_types::{Body, Id, MealPlan, PathId, Scoped, scope};
 use contracts::reservations::{
     self, CloseFault, FaultInput, GetMinibar, ListHeadCounts, ListRooms, MINIBAR_QUANTITY_MAX, PostMinibar,
     ReportFault, UndoMinibar,
@@ -28,7 +28,7 @@ struct HeadCounts {
 #[oai(skip_serializing_if_is_none)]
 struct HeadCount {
     /// Absent if the stay has no room.
-    room_id: Option<String>,
+    room_id: Option<Id<RoomId>>,
     /// The name under which the room was booked.
     room_type_name: String,
     /// That of the stay.
@@ -46,7 +46,7 @@ struct HeadCount {
     /// Those that were chosen by the night, such as breakfast.
     extras: Vec<HeadCountExtra>,
     /// Only with `reservations:read`.
-    stay_id: Option<String>,
+    stay_id: Option<Id<StayId>>,
     /// Only with `reservations:read`.
     guest_name: Option<String>,
     /// The special requests of the booking. Only with `reservations:read`.
@@ -75,7 +75,7 @@ struct Minibar {
 #[derive(Object)]
 struct MinibarArticle {
     /// The article.
-    extra_id: String,
+    extra_id: Id<ExtraId>,
     /// Its name.
     name: String,
     /// Its price in minor units.
@@ -139,7 +139,7 @@ struct MinibarReversal {
 #[derive(Object)]
 struct RoomFault {
     /// The room.
-    room_id: String,
+    room_id: Id<RoomId>,
     /// The description. It identifies the fault in its room.
     description: String,
     /// The user or client that reported it.
@@ -152,7 +152,7 @@ impl From<reservations::HeadCount> for HeadCount {
     fn from(count: reservations::HeadCount) -> Self {
         let extra = |(name, quantity)| HeadCountExtra { name, quantity };
         Self {
-            room_id: count.room.map(|room| room.to_string()),
+            room_id: count.room.map(Id),
             room_type_name: count.room_name,
             status: count.status.into(),
             departs: count.is_last_night,
@@ -161,7 +161,7 @@ impl From<reservations::HeadCount> for HeadCount {
             cots: count.cots,
             meal_plan: count.meal_plan.map(Into::into),
             extras: count.extras.into_iter().map(extra).collect(),
-            stay_id: count.occupant.as_ref().map(|one| StayId::new(one.reservation, one.stay).to_string()),
+            stay_id: count.occupant.as_ref().map(|one| Id(StayId::new(one.reservation, one.stay))),
             guest_name: count.occupant.map(|one| one.guest_name),
             requests: count.requests,
         }
@@ -192,13 +192,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/head-counts", method = "get", operation_id = "getHeadCounts")]
     async fn head_counts(
         &self,
-        #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ListHeadCounts::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The date on which the night begins
         date: Parameter<edge::Date>,
     ) -> Result<Json<HeadCounts>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let request = ListHeadCounts { hotel, night: api_types::contract_date(date.0) };
         let counts = self.0.call(&caller.call(), request).await?;
         Ok(Json(HeadCounts { stays: counts.into_iter().map(Into::into).collect() }))
@@ -211,12 +209,9 @@ impl Api {
     async fn minibar(
         &self,
         #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
     ) -> Result<Json<Minibar>, ApiError> {
-        let (hotel, room) = room_in_path(&hotel_id, &room_id)?;
         self.read_minibar(&caller, hotel, room).await
     }
 
@@ -230,14 +225,11 @@ impl Api {
     )]
     async fn post_minibar(
         &self,
-        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "PostMinibar::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         taken: Body<MinibarPosting>,
     ) -> Result<Json<Minibar>, ApiError> {
-        let (hotel, room) = room_in_path(&hotel_id, &room_id)?;
         let MinibarPosting { first_night, articles } = taken.0;
         let articles = articles.iter().map(|one| (one.extra_id, one.quantity)).collect();
         self.0.call(&caller.call(), PostMinibar { hotel, room, first_night, articles }).await?;
@@ -254,16 +246,13 @@ impl Api {
     )]
     async fn reverse_minibar_line(
         &self,
-        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "UndoMinibar::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         /// One of the `lines` of a stay
         line_number: Path<u32>,
         mistake: Body<MinibarReversal>,
     ) -> Result<Json<Minibar>, ApiError> {
-        let (hotel, room) = room_in_path(&hotel_id, &room_id)?;
         let (first_night, line) = (mistake.0.first_night, line_number.0);
         self.0.call(&caller.call(), UndoMinibar { hotel, room, first_night, line }).await?;
         self.read_minibar(&caller, hotel, room).await
@@ -276,22 +265,20 @@ impl Api {
     async fn faults(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<RoomFault>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let mut faults = Vec::new();
         for status in self.0.call(&caller.call(), ListRooms { hotel }).await? {
             faults.extend(status.room.faults.into_iter().map(|fault| RoomFault {
-                room_id: status.room.id.to_string(),
+                room_id: Id(status.room.id),
                 description: fault.description,
                 by: fault.signature.by,
                 created_at: fault.signature.at.into(),
             }));
         }
-        let key = |fault: &RoomFault| (fault.room_id.clone(), fault.description.clone());
+        let key = |fault: &RoomFault| (fault.room_id.0.to_string(), fault.description.clone());
         Ok(Json(paging.page(&self.0.cursors, limit.0, faults, key)?))
     }
 
@@ -305,14 +292,11 @@ impl Api {
     )]
     async fn report_fault(
         &self,
-        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "ReportFault::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         fault: Body<FaultInput>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, room) = room_in_path(&hotel_id, &room_id)?;
         self.0.call(&caller.call(), ReportFault { hotel, room, description: fault.0.description }).await?;
         Ok(NoContent)
     }
@@ -327,14 +311,11 @@ impl Api {
     )]
     async fn close_fault(
         &self,
-        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "CloseFault::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         fault: Body<FaultInput>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, room) = room_in_path(&hotel_id, &room_id)?;
         self.0.call(&caller.call(), CloseFault { hotel, room, description: fault.0.description }).await?;
         Ok(NoContent)
     }
@@ -351,15 +332,11 @@ impl Api {
         let stays = self.0.call(&call, GetMinibar { hotel, room }).await?;
         let hotel = self.0.hotel(&call, hotel).await?;
         let articles = hotel.minibar_articles().map(|article| MinibarArticle {
-            extra_id: article.id.to_string(),
+            extra_id: Id(article.id),
             name: article.name.clone(),
             amount: article.amount,
             currency: hotel.currency.to_string(),
         });
         Ok(Json(Minibar { articles: articles.collect(), stays: stays.into_iter().map(Into::into).collect() }))
     }
-}
-
-fn room_in_path(hotel: &str, room: &str) -> Result<(HotelId, RoomId), ApiError> {
-    Ok((api_types::id_in_path(hotel)?, api_types::id_in_path(room)?))
 }

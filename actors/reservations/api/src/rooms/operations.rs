@@ -1,19 +1,19 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
-use api_types::{Body, Schema, Update, scope};
+use api_types::{Body, Id, PathId, Schema, Scoped, Update, scope};
 use contracts::reservations::{
     self, AddOutage, AddRooms, Condition, EndOutage, GetRooms, ListRooms, Nights, OutageInput, Refusal,
     RemoveRoom, RoomInput, RoomStatus, SetCondition, UpdateRoom,
 };
-use domain::{HotelId, RoomId};
+use domain::{HotelId, RoomId, RoomTypeId};
 use edge::{
-    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
+    ApiError, Created, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
 use input::Input;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, problem};
 
 pub(crate) struct Api(pub Shared);
 
@@ -41,11 +41,11 @@ struct RoomOutage {
 #[derive(Debug, Object)]
 pub(crate) struct Room {
     /// `rom_…`
-    id: String,
+    id: Id<RoomId>,
     /// As on the door.
     number: String,
     /// The room type.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// A check-out and each night in the room make it `dirty`.
     condition: Schema<Condition>,
     /// When the condition was last set.
@@ -77,9 +77,9 @@ impl From<RoomStatus> for Room {
             by: outage.signature.by,
         };
         Self {
-            id: id.to_string(),
+            id: Id(id),
             number,
-            room_type_id: room_type.to_string(),
+            room_type_id: Id(room_type),
             condition: status.condition.into(),
             condition_set_at: condition_set.at.into(),
             condition_set_by: condition_set.by,
@@ -103,14 +103,12 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Room>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let mut rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
         rooms.retain(|status| updated_since.0.is_none_or(|since| status.has_changed_since(since.into())));
         Ok(Json(paging.page(&self.0.cursors, limit.0, rooms, |status| status.room.id)?.map(Room::from)))
@@ -122,12 +120,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/rooms", method = "post", operation_id = "createRoom")]
     async fn create(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "AddRooms::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         new: Body<RoomInput>,
     ) -> Result<Created<Room>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let RoomInput { number, room_type } = new.0;
         let room = self
             .0
@@ -145,13 +141,9 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         self.read(&caller, hotel, room).await
     }
 
@@ -161,18 +153,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
     async fn update(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "UpdateRoom::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         change: Unchecked<Update<RoomInput>, true>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let new = api_types::changes(&change)?;
-        let expect = expected_version(if_match.0.as_ref())?;
         let number = change.sent("number", new.number);
         let room_type = change.sent("room_type_id", new.room_type);
         self.0.call(&caller.call(), UpdateRoom { hotel, room, expect, number, room_type }).await?;
@@ -185,16 +172,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
     async fn remove(
         &self,
-        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "RemoveRoom::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
     ) -> Result<NoContent, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         self.0.call(&caller.call(), RemoveRoom { hotel, room, expect }).await?;
         Ok(NoContent)
     }
@@ -209,17 +191,12 @@ impl Api {
     )]
     async fn set_condition(
         &self,
-        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "SetCondition::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         change: Body<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let condition = change.0.condition;
         self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
@@ -237,17 +214,12 @@ impl Api {
     )]
     async fn add_outage(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "AddOutage::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         new: Body<OutageInput>,
     ) -> Result<Created<Room>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let OutageInput { from, to, reason } = new.0;
         let nights = Nights { from, to };
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
@@ -265,18 +237,13 @@ impl Api {
     )]
     async fn end_outage(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
-        /// The room
-        room_id: Path<String>,
+        #[oai(scope = "EndOutage::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
         /// The first night of the period
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path(&hotel_id)?;
-        let room = api_types::id_in_path(&room_id)?;
         let from = api_types::contract_date(first_night.0);
         self.0.call(&caller.call(), EndOutage { hotel, room, from, expect }).await?;
         self.read(&caller, hotel, room).await

@@ -1,15 +1,14 @@
 //! Two stays exchange their rooms.
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, Scoped};
 use contracts::reservations::{SwapRooms, SwappedStay};
-use domain::{Date, RoomId, StayId};
-use edge::{ApiError, IfMatch, SignedIn, WithETag};
+use domain::{Date, ReservationId, RoomId, StayId};
+use edge::{ApiError, Expected, SignedIn, WithETag};
 use input::Input;
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path};
 
 use crate::reservation::response::ReservationResponse;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -41,17 +40,13 @@ impl Api {
     )]
     async fn swap(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
-        /// The stay
-        stay_id: Path<String>,
+        #[oai(scope = "SwapRooms::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
         swap: Body<RoomSwap>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let RoomSwap { room_id, from, other_stay_id, other_room_id, other_from } = swap.0;
         let one = SwappedStay { reservation, expect, stay, room: room_id, from };
         let other = SwappedStay {

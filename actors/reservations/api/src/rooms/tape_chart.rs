@@ -1,17 +1,17 @@
 //! Operations on the stays in numbered rooms.
 
-use api_types::{Body, scope};
+use api_types::{Body, Id, PathId, Scoped};
 use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
-use domain::{Date, RoomId, StayId};
-use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayId};
+use edge::{ApiError, Expected, Json, SignedIn, WithETag};
 use input::Input;
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 
 use super::operations::Room;
 use crate::reservation::response::ReservationResponse;
 use crate::reservation::stays::StayStatus;
-use crate::{Shared, Tag, expected_version};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -39,18 +39,18 @@ struct TapeChart {
 #[derive(Object)]
 struct TapeChartBar {
     /// The reservation.
-    reservation_id: String,
+    reservation_id: Id<ReservationId>,
     /// The stay.
-    stay_id: String,
+    stay_id: Id<StayId>,
     /// That of the reservation.
     status: StayStatus,
     /// Who sleeps there.
     guest_name: String,
     /// The type of the room.
-    room_type_id: String,
+    room_type_id: Id<RoomTypeId>,
     /// Absent if no room is free for all these nights.
     #[oai(skip_serializing_if_is_none)]
-    room_id: Option<String>,
+    room_id: Option<Id<RoomId>>,
     /// The first night.
     from: edge::Date,
     /// The last night, included.
@@ -72,12 +72,12 @@ impl std::fmt::Debug for TapeChartBar {
 impl From<Bar> for TapeChartBar {
     fn from(bar: Bar) -> Self {
         Self {
-            reservation_id: bar.reservation.to_string(),
-            stay_id: StayId { reservation: bar.reservation, number: bar.stay }.to_string(),
+            reservation_id: Id(bar.reservation),
+            stay_id: Id(StayId { reservation: bar.reservation, number: bar.stay }),
             status: bar.status.into(),
             guest_name: bar.guest_name,
-            room_type_id: bar.room_type.to_string(),
-            room_id: bar.room.map(|room| room.to_string()),
+            room_type_id: Id(bar.room_type),
+            room_id: bar.room.map(Id),
             from: api_types::date(bar.nights.from),
             to: api_types::date(bar.nights.to),
             locked: bar.is_locked,
@@ -94,15 +94,13 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
     async fn get(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetTapeChart::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<TapeChart>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let chart = self.0.call(&caller.call(), GetTapeChart { hotel, nights }).await?;
         Ok(Json(TapeChart {
@@ -123,19 +121,15 @@ impl Api {
     )]
     async fn assign(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
-        /// The stay
-        stay_id: Path<String>,
+        #[oai(scope = "AssignRoom::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
         new: Body<RoomAssignment>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let room = Some(new.0.room_id);
         let from = new.0.from;
-        let expect = expected_version(if_match.0.as_ref())?;
         let found = self.0.call(&caller.call(), AssignRoom { reservation, expect, stay, room, from }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -150,16 +144,12 @@ impl Api {
     )]
     async fn release(
         &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
-        /// The stay
-        stay_id: Path<String>,
+        #[oai(scope = "AssignRoom::SCOPE")] caller: SignedIn,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let stay = api_types::stay_in_path(reservation, &stay_id)?;
-        let expect = expected_version(if_match.0.as_ref())?;
+        let stay = api_types::stay_in_path(reservation, stay)?;
         let found = self
             .0
             .call(&caller.call(), AssignRoom { reservation, expect, stay, room: None, from: None })

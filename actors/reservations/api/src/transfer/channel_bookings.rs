@@ -1,24 +1,24 @@
 //! The reservations of portals. They go through the inbox of `channels`, and the response waits for the result.
 
 use api_types::channel_message::ChannelMessage;
-use api_types::{Body, scope};
+use api_types::{Body, PathId, Scoped, scope};
 use contracts::channels::{
     self, AwaitBooking, CHANNEL_NIGHTS_MAX, ChannelBooking, ChannelPayment, ChannelStatus, ChannelTouristTax,
     DeliverBooking, Delivery, IncludedCharge, MessageStatus, TOURIST_TAX_NAME, VirtualCard,
 };
 use contracts::reservations::{GetChannelReservation, Guest, Refusal, Reservation};
-use domain::{Date, Money};
-use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use domain::{Date, HotelId, Money};
+use edge::{ApiError, Expected, Json, SignedIn, WithETag};
 use group::{Call, Failure};
 use input::{Code, Faults, Input, Int, List, Text};
 use poem::http::StatusCode;
 use poem::{IntoResponse, Response};
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::Path;
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::{ApiResponse, Object, OpenApi};
 
 use crate::reservation::response::{ReservationResponse, Warning};
-use crate::{Shared, Tag, expected_version, problem};
+use crate::{Shared, Tag, problem};
 
 pub(crate) struct Api(pub Shared);
 
@@ -256,9 +256,8 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::CHANNEL_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "If-Match")] Expected(expect): Expected,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
         channel: Path<String>,
@@ -267,12 +266,11 @@ impl Api {
         external_id: Path<String>,
         delivered: Body<ChannelReservation>,
     ) -> Result<Delivered, ApiError> {
-        let named = named(&hotel_id, channel.0, external_id.0)?;
+        let named = named(hotel, channel.0, external_id.0)?;
         let call = caller.call();
         let client = &self.0.client;
         let GetChannelReservation { hotel, channel, id } = named.clone();
         let booking = delivered.0.into_contract(channel.clone(), id.clone());
-        let expect = expected_version(if_match.0.as_ref())?;
         if expect.is_some() && self.find(&call, named.clone()).await?.map(|found| found.version) != expect {
             return Err(problem(Refusal::Changed).into());
         }
@@ -314,9 +312,8 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "scope::CHANNEL_WRITE", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "GetChannelReservation::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
         channel: Path<String>,
@@ -324,7 +321,7 @@ impl Api {
         #[oai(validator(min_length = 1, max_length = 100))]
         external_id: Path<String>,
     ) -> Result<Delivered, ApiError> {
-        let named = named(&hotel_id, channel.0, external_id.0)?;
+        let named = named(hotel, channel.0, external_id.0)?;
         let call = caller.call();
         if let Some(found) = self.find(&call, named.clone()).await? {
             return Ok(self.applied(&call, found, Vec::new()).await);
@@ -352,8 +349,7 @@ impl Api {
     }
 }
 
-fn named(hotel: &str, channel: String, id: String) -> Result<GetChannelReservation, ApiError> {
-    let hotel = api_types::id_in_path(hotel)?;
+fn named(hotel: HotelId, channel: String, id: String) -> Result<GetChannelReservation, ApiError> {
     let mut faults = Faults::default();
     let mut read = |name, text: String| faults.at(name, |faults| Text::<1, 100>::read(&text.into(), faults));
     let named =

@@ -1,15 +1,16 @@
 //! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
 
-use api_types::{Creation, Schema, read_body, scope};
+use api_types::{Creation, PathId, Schema, Scoped, read_body, scope};
 use contracts::reservations::{
     BeginExport, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords, ListBy,
     ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms, TransferredRecord,
     merge_pages,
 };
 use contracts::search::ReviewStatus;
+use domain::HotelId;
 use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn, Unread};
 use input::{Input, List, Text};
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::types::ToJSON;
 use poem_openapi::{Object, OpenApi};
 
@@ -93,10 +94,9 @@ impl Api {
     async fn hotel(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
     ) -> Result<JsonLines, ApiError> {
-        let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
+        let mut hotel = self.0.hotel(&caller.call(), hotel).await?;
         self.0.call(&caller.call(), BeginExport { hotel: hotel.id, is_books: false }).await?;
         let last = self
             .0
@@ -132,14 +132,13 @@ impl Api {
     async fn reservations(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
         let call = caller.call();
         let cursors = self.0.cursors.of(&caller);
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        let hotel = self.0.hotel(&call, hotel).await?;
         if cursor.0.is_none() {
             self.0.call(&call, BeginExport { hotel: hotel.id, is_books: false }).await?;
         }
@@ -181,13 +180,11 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
     async fn records(
         &self,
-        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ExportRecords::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<OriginalRecord>>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         let call = caller.call();
         let list = ("exportRecords", hotel);
@@ -230,12 +227,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
     async fn import(
         &self,
-        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ImportRecords::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         records: Unread<Creation<OriginalRecords>>,
     ) -> Result<Json<OriginalRecordsResult>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let originals =
@@ -252,12 +247,10 @@ impl Api {
     async fn invoices(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<InvoiceRecord>>>, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         let cursors = self.0.cursors.of(&caller);
         if cursor.0.is_none() {
             self.0.call(&caller.call(), BeginExport { hotel, is_books: false }).await?;
@@ -296,12 +289,10 @@ impl Api {
     #[oai(path = "/hotels/:hotel_id/export/invoices", method = "post", operation_id = "importInvoiceRecords")]
     async fn import_invoices(
         &self,
-        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(scope = "ImportInvoices::SCOPE")] caller: SignedIn,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         records: Unread<Creation<InvoiceRecords>>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are read.
         self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let originals =

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use api_types::{Body, scope};
+use api_types::{Body, PathId, scope};
 use contracts::reservations::Refusal;
+use domain::HotelId;
 use edge::{ApiError, Json, SignedIn};
 use input::{Code, Faults, Input, Secret, Shape, Value};
 use language::Locale;
-use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::file::Table;
 use spreadsheets::import::{self, Choices, Layout, Mode, RepeatedRows, Summary};
@@ -178,8 +179,7 @@ impl Api {
     async fn import(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        /// The hotel
-        hotel_id: Path<String>,
+        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
         /// If true, nothing changes: the response is the result that the import would have
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -187,7 +187,7 @@ impl Api {
     ) -> Result<Json<ReservationImportResult>, ApiError> {
         let call = caller.call();
         let locale = Locale::DEFAULT;
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        let hotel = self.0.hotel(&call, hotel).await?;
         crate::require_staff(&caller, hotel.id, contracts::scope::IMPORTS_WRITE)?;
         let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
         if !dry_run.0 {
