@@ -137,8 +137,15 @@ pub fn problem(status: reqwest::StatusCode, bytes: &[u8]) -> anyhow::Error {
         [(&title, is_title_repeated), (&detail, fields.contains(&detail)), (&fields, fields.is_empty())];
     let shown: Vec<_> =
         parts.iter().filter(|(_, is_left_out)| !is_left_out).map(|(part, _)| part.as_str()).collect();
-    anyhow!("{} ({})", shown.join(": "), status.as_u16())
+    let text = format!("{} ({})", shown.join(": "), status.as_u16());
+    let is_stale = member("type").rsplit('/').next() == Some(protocol::problem_types::STALE_SIGN_IN.slug);
+    if is_stale { StaleSignIn(text).into() } else { anyhow!(text) }
 }
+
+/// The server needs a more recent sign-in for the request.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub struct StaleSignIn(String);
 
 #[cfg(test)]
 mod tests {

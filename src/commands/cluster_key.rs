@@ -81,7 +81,7 @@ fn show(key: &ClusterKey, json: bool) -> anyhow::Result<()> {
     let keys = key.fingerprints().into_iter();
     if json {
         let keys =
-            keys.map(|(fingerprint, state)| json!({"fingerprint": fingerprint, "state": state.as_str()}));
+            keys.map(|(fingerprint, state)| json!({"fingerprint": fingerprint, "state": state.into_str()}));
         return output::print_json(&keys.collect::<Vec<_>>());
     }
     let row = |(fingerprint, state): (String, KeyState)| {
@@ -92,7 +92,7 @@ fn show(key: &ClusterKey, json: bool) -> anyhow::Result<()> {
             KeyState::BookingLinks => "booking links, stored data and backups only",
             KeyState::Retired => "stored data and backups only",
         };
-        vec![fingerprint, state.as_str().to_owned(), uses.to_owned()]
+        vec![fingerprint, state.into_str().to_owned(), uses.to_owned()]
     };
     output::print_table(&["key", "state", "use"], keys.map(row).collect())
 }

@@ -154,7 +154,7 @@ impl Export<'_> {
     /// and the export goes on where it was. Any other `error` is returned.
     async fn sign_in_again(&mut self, name: &str, error: anyhow::Error) -> anyhow::Result<()> {
         let input = std::io::stdin();
-        if input.is_terminal() && error.to_string().contains("`auberge login` again") {
+        if input.is_terminal() && error.is::<admin_client::StaleSignIn>() {
             eprintln!(
                 "\nYour sign-in is no longer recent. Run `auberge login` in another terminal, then press Enter here."
             );

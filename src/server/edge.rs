@@ -34,8 +34,7 @@ pub struct Serving {
 pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     let apis = &server.dependencies.apis;
     let http = edge::Server::new(settings(&server.settings, &apis.public_url, &server.data.path))
-        .verifier(Arc::clone(&server.verifier))
-        .deprecated(services::DEPRECATED);
+        .verifier(Arc::clone(&server.verifier));
     let http = redirect(http, server)?;
     let http = services::mount_apis(http, &server.client, &server.credentials, apis);
     #[cfg(feature = "ui")]

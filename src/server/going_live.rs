@@ -45,7 +45,7 @@ impl BankChoice {
         let mode = self.mode;
         let stored = self.every_shard(GetBankMode).await?;
         for before in stored.into_iter().flatten().filter(|before| *before != mode) {
-            if before == BankMode::Live || self.replaces.as_deref() != Some(before.as_str()) {
+            if before == BankMode::Live || self.replaces.as_deref() != Some(before.into_str()) {
                 bail!(Unconfirmed(self.preview(before).await?));
             }
         }
@@ -75,7 +75,7 @@ impl BankChoice {
         Ok(format!(
             "{differs}. Changing the bank cancels the test bookings that hold rooms ({open} now){demo}; everything else is kept. To go \
              ahead, add `replaces = \"{}\"` to [payments]",
-            before.as_str()
+            before.into_str()
         ))
     }
 

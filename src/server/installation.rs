@@ -76,7 +76,7 @@ impl Installation {
 
     /// The values to store, and the settings that they would result in.
     async fn candidate(&self, table: Table, mut values: Values) -> Result<(Values, Settings), Rejection> {
-        let name = table.as_str();
+        let name = table.into_str();
         let (_, mut stored) = self.stored().await.map_err(whole)?;
         let before = stored.remove(name).unwrap_or_default();
         let is_moved = ADDRESSES
@@ -268,7 +268,7 @@ impl ui::installation::Installation for Installation {
 
     async fn state(&self, table: Table) -> Result<TableState, String> {
         let read = async {
-            let name = table.as_str();
+            let name = table.into_str();
             let (version, stored) = self.stored().await?;
             let settings = self.file.with_stored(&stored)?;
             let mut values = settings.values_of(name);
@@ -318,7 +318,7 @@ impl ui::installation::Installation for Installation {
         values: Values,
         trial: &TestMail,
     ) -> Result<Passed, Rejection> {
-        let name = table.as_str();
+        let name = table.into_str();
         let (mut values, settings) = self.candidate(table, values).await?;
         let result = self.try_out(by, table, &settings, trial).await?;
         let (version, mut stored) = self.stored().await.map_err(whole)?;
@@ -332,7 +332,7 @@ impl ui::installation::Installation for Installation {
             let replaces = if self.mode_of(&settings)? == self.bank {
                 earlier
             } else {
-                Some(self.bank.as_str().to_owned())
+                Some(self.bank.into_str().to_owned())
             };
             values.extend(replaces.map(|bank| ("replaces".to_owned(), bank)));
         }
@@ -365,7 +365,7 @@ impl ui::installation::Installation for Installation {
 
     fn problems(&self) -> Vec<ui::installation::Problem> {
         let worded = |problem: cluster_model::Problem| ui::installation::Problem {
-            kind: problem.kind.as_str(),
+            kind: problem.kind.into_str(),
             detail: problem.detail,
         };
         cluster_model::Problem::causes(&self.observer.problems()).into_iter().map(worded).collect()

@@ -57,9 +57,6 @@ pub fn missing() -> Vec<&'static str> {
     NAMES.into_iter().filter(|name| !versions.contains_key(*name)).collect()
 }
 
-/// The operations of the APIs that will be removed. Each is also marked with `#[oai(deprecated)]`.
-pub const DEPRECATED: &[edge::Deprecation] = &[];
-
 /// The state-machine versions of the services that this program was built with.
 pub fn versions() -> BTreeMap<String, Version> {
     let built = [

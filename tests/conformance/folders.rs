@@ -1,7 +1,7 @@
 //! Folders of a crate must not import each other in a cycle. A folder and its subfolders may: a parent gathers its
 //! children, and a child uses what its parent shares.
 //!
-//! Deliberately absent: the files at the top of a crate, so a cycle through one of them is missed.
+//! `reservations` has strict layers, and no file at its top but `lib.rs`. In smaller crates, such files may import each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -31,6 +31,24 @@ fn folders_do_not_import_each_other_in_a_cycle() {
     assert!(cycles.is_empty(), "{}", cycles.join("\n"));
 }
 
+#[test]
+fn each_module_of_reservations_imports_only_earlier_layers() {
+    let src = test_support::workspace().join("actors/reservations/src");
+    let header = std::fs::read_to_string(src.join("lib.rs")).unwrap();
+    let listed = header.split_once("//! Layers,").unwrap().1.split('.').next().unwrap();
+    let layers: Vec<&str> = listed.split('`').skip(1).step_by(2).collect();
+    let layer =
+        |module: &[String]| layers.iter().position(|name| module.first().is_some_and(|top| top == name));
+    let mut wrong = Vec::new();
+    for (file, module) in modules(&src).into_iter().filter(|(_, module)| !module.is_empty()) {
+        let own = layer(&module).unwrap_or_else(|| panic!("{} is in no layer", file.display()));
+        let later = paths(&std::fs::read_to_string(&file).unwrap(), &module);
+        let later = later.into_iter().filter(|path| layer(path).is_some_and(|other| other > own));
+        wrong.extend(later.map(|path| format!("{} imports {}", file.display(), path.join("::"))));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
 /// The source folders of the workspace's crates.
 fn sources(root: &Path) -> Vec<PathBuf> {
     let mut found: Vec<PathBuf> =
@@ -51,7 +69,8 @@ fn sources(root: &Path) -> Vec<PathBuf> {
     found
 }
 
-fn imports(src: &Path) -> Imports {
+/// The files below `src`, each with its module.
+fn modules(src: &Path) -> Vec<(PathBuf, Vec<String>)> {
     let mut files = Vec::new();
     let mut open = vec![src.to_owned()];
     while let Some(folder) = open.pop() {
@@ -63,10 +82,11 @@ fn imports(src: &Path) -> Imports {
             }
         }
     }
-    let modules: Vec<(PathBuf, Vec<String>)> = files
-        .into_iter()
-        .map(|file| (file.clone(), module(file.strip_prefix(src).expect("below src"))))
-        .collect();
+    files.into_iter().map(|file| (file.clone(), module(file.strip_prefix(src).expect("below src")))).collect()
+}
+
+fn imports(src: &Path) -> Imports {
+    let modules = modules(src);
     // A module is a folder if another module lies below it.
     let folders: BTreeSet<Vec<String>> = modules
         .iter()

@@ -25,7 +25,8 @@ const CACHED_MAX: usize = 10_000;
 type TokenCache = BTreeMap<(String, Option<String>), (Arc<str>, Timestamp)>;
 
 /// Requests service tokens from `auth` with the node's credential and caches them. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("ServiceTokens({node})")]
 pub struct ServiceTokens {
     client: Client,
     cluster: ClusterKey,
@@ -110,11 +111,5 @@ impl Credentials for ServiceTokens {
         on_behalf_of: Option<&'a str>,
     ) -> BoxFuture<'a, Result<Arc<str>, Unavailable>> {
         Box::pin(self.token(service, on_behalf_of))
-    }
-}
-
-impl std::fmt::Debug for ServiceTokens {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "ServiceTokens({})", self.node)
     }
 }

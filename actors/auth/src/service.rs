@@ -11,6 +11,8 @@ use token::{ClusterKey, IdTokenKey, SigningKey};
 use crate::{Effect, Turn, apply, invariants, state};
 
 /// The service. Opened signing keys are in the replica's memory only.
+#[derive(derive_more::Debug)]
+#[debug("Auth({issuer})")]
 pub struct Auth {
     cluster: ClusterKey,
     issuer: String,
@@ -72,12 +74,6 @@ fn open<K>(opened: &OpenedKey<K>, id: &str, unwrap: impl FnOnce() -> Option<K>) 
     let key = Arc::new(unwrap().ok_or(Refusal::NoKey)?);
     *opened = Some((id.to_owned(), Arc::clone(&key)));
     Ok(key)
-}
-
-impl std::fmt::Debug for Auth {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Auth({})", self.issuer)
-    }
 }
 
 impl Service for Auth {

@@ -124,6 +124,7 @@ mod tests {
     use group::testing::Bench;
 
     use super::*;
+    use crate::Events;
 
     const ANN: UserId = UserId(1);
 

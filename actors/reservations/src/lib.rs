@@ -23,10 +23,9 @@
 //! - a hotel's enquiries are bounded, and have a timer that deletes them;
 //! - the quoted price is charged to the cent; a client can only choose to pay part of a folio.
 //!
-//! Subjects, from the most basic: `events`, `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`,
-//! `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
-//! dispatch to them. They are not strict layers: most are in one cycle of imports, through the files at the
-//! top of this crate.
+//! Layers, of which each imports only earlier ones: `records`, `frame`, `chart`, `events`, `inventory`, `books`,
+//! `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `documents`, `booking`, `invoices`, `feeds`,
+//! `test_clock`, `lifecycle`, `reports`, `mails`, `transfer`, `service`.
 //!
 //! Deliberately absent: removal of past calendar rows (they are small, and serve as history); the bank;
 //! search.
@@ -272,7 +271,7 @@ impl Service for Reservations {
             Timer::MailConfirmation(id) => booking::lost_booking::mail_confirmation(turn, id),
             Timer::EndLostPeriod => lost_period::end(turn),
             Timer::CloseQuietGaps(after) => lost_period::close_quiet_gaps(turn, after),
-            Timer::FollowBank(after) => books::restart::follow_bank(turn, after),
+            Timer::FollowBank(after) => books::restart::restart_for_bank(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::CutOffBlock(block) => blocks::edit::cut_off(turn, block),
             Timer::InviteToReview(reservation) => {

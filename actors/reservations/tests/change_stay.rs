@@ -55,7 +55,8 @@ pub fn change_to(
     penalty: Option<i64>,
 ) -> Result<ChangedReservation, Refusal> {
     let penalty = penalty.map(|fee| Money::new(fee, quote.currency));
-    bench.call(
+    call_previewed(
+        bench,
         caller,
         ChangeStay {
             reservation: of.id,

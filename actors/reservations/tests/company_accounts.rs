@@ -22,7 +22,8 @@ pub const END: &str = "2027-12-31";
 
 pub fn invoice(bench: &ReservationBench, of: &Company, until: &str) -> Result<InvoiceStatus, Refusal> {
     let (hotel, company, letterhead) = (of.hotel, of.id, "{}".to_owned());
-    bench.call(
+    call_previewed(
+        bench,
         &clerk(),
         InvoiceCompany { hotel, company, until: date(until), reservation: None, is_test: false, letterhead },
     )

@@ -419,10 +419,7 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
         let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 3)));
         bench.set_now(at("2026-12-25T09:00:00Z"));
         let check_out = CheckOut { reservation: stays.id, stay: None, penalty, keep_price, expect: None };
-        let preview = bench.preview(&desk, check_out.clone()).unwrap();
-        assert_eq!(now(&bench, &stays), stays);
-        let left = bench.call(&desk, check_out.clone()).unwrap();
-        assert_eq!((&preview.folio, preview.refund()), (&left.folio, left.refund()));
+        let left = call_previewed(&bench, &desk, check_out.clone()).unwrap();
         assert_eq!((left.penalty(), left.totals().balance), (fee, fee + 600 - 20_000));
         let price = left.price();
         assert_eq!((price.total, price.nightly.len(), price.taxes_at_hotel[0].amount), (10_000, 1, 600));

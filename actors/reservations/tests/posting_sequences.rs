@@ -110,7 +110,7 @@ fn invoice(bench: &ReservationBench, of: &Reservation, payer: Payer) {
     };
     let (hotel, until, letterhead) = (of.hotel, date(DAY).plus_days(30), String::new());
     let request = InvoiceCompany { hotel, company, until, reservation: None, is_test: false, letterhead };
-    drop(bench.call(&clerk(), request));
+    drop(call_previewed(bench, &clerk(), request));
 }
 
 /// Reports the `total` of a payment's refunds. It includes the credit that has moved earlier, and that which is `moved` now.
@@ -235,7 +235,7 @@ fn act(bench: &ReservationBench, of: &Reservation, Step { kind, amount, pick, pa
         16 => drop(bench.call(&clerk(), NoShow::all(reservation))),
         17 => undo(DeskAction::NoShow),
         18 => drop(bench.call(&clerk(), CheckIn::all(reservation))),
-        19 => drop(bench.call(&clerk(), CheckOut::all(reservation))),
+        19 => drop(call_previewed(bench, &clerk(), CheckOut::all(reservation))),
         20 => undo(DeskAction::CheckOut),
         21 => drop(bench.call(&clerk(), WaiveFees { reservation, expect })),
         22 => drop(cancel(bench, &clerk(), reservation)),

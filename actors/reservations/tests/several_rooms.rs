@@ -54,10 +54,7 @@ pub fn cancel_room(
 ) -> Result<ChangedReservation, Refusal> {
     let cancel =
         CancelRoom { reservation: of.id, expect: None, stay, penalty: None, refunds_at_day_end: false };
-    let preview = bench.preview(caller, cancel.clone());
-    let done = bench.call(caller, cancel);
-    assert_eq!(preview, done);
-    let done = done?;
+    let done = call_previewed(bench, caller, cancel)?;
     check(bench);
     Ok(done)
 }

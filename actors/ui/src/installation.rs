@@ -15,7 +15,8 @@ use crate::File;
 pub type Values = BTreeMap<String, String>;
 
 /// A table of the settings file that has a page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Table {
     Payments,
     Mail,
@@ -26,17 +27,6 @@ pub enum Table {
 
 impl Table {
     pub const ALL: [Self; 5] = [Self::Payments, Self::Mail, Self::Backups, Self::Alerts, Self::Site];
-
-    /// Its name in the file and in addresses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Payments => "payments",
-            Self::Mail => "mail",
-            Self::Backups => "backups",
-            Self::Alerts => "alerts",
-            Self::Site => "site",
-        }
-    }
 }
 
 /// The current settings of a table.

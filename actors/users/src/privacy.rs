@@ -146,6 +146,7 @@ mod tests {
     use protocol::{Slot, codec};
 
     use super::*;
+    use crate::Users;
 
     fn users() -> Users {
         Users::new(token::ClusterKey::random().mac("users"))

@@ -142,16 +142,8 @@ impl Caller {
 }
 
 /// A caller with an access token. Requests without one are answered with 401.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, derive_more::Deref)]
 pub struct SignedIn(pub Caller);
-
-impl std::ops::Deref for SignedIn {
-    type Target = Caller;
-
-    fn deref(&self) -> &Caller {
-        &self.0
-    }
-}
 
 /// The bearer token of a request, unverified, if it has one.
 pub(crate) fn bearer_of(request: &Request) -> Option<&str> {

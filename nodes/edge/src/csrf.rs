@@ -11,15 +11,10 @@ use token::MacKey;
 const NONCE_BYTES: usize = 16;
 
 /// Creates and verifies form tokens.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Csrf")]
 pub struct Csrf {
     key: MacKey,
-}
-
-impl std::fmt::Debug for Csrf {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Csrf")
-    }
 }
 
 impl Csrf {

@@ -1,7 +1,6 @@
 //! Pagination: cursors, page limits and pages.
 
 use std::borrow::Cow;
-use std::fmt;
 use std::str::FromStr;
 
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
@@ -16,7 +15,8 @@ use crate::error::ApiError;
 use crate::problem::problem_types;
 
 /// A position in a list, opaque to the client: `cursor: Query<Option<edge::Cursor>>`. Read by [`Cursors::decode`].
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, derive_more::Display, derive_more::Debug)]
+#[debug("Cursor(…)")]
 pub struct Cursor(String);
 
 impl Cursor {
@@ -134,18 +134,6 @@ impl FromStr for Cursor {
         } else {
             Ok(Self(text.to_owned()))
         }
-    }
-}
-
-impl fmt::Display for Cursor {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl fmt::Debug for Cursor {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Cursor(…)")
     }
 }
 

@@ -62,7 +62,6 @@ impl ApiError {
 
     /// 403: the user of the access token has not signed in recently.
     pub fn stale_sign_in() -> Self {
-        // `auberge export` recognises the last words.
         let detail = "This needs a sign-in within the last ten minutes. On the command line, run `auberge login` again.";
         Problem::new(&problem_types::STALE_SIGN_IN).detail(detail).into()
     }

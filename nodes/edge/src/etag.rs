@@ -1,6 +1,5 @@
 //! Entity tags and conditional requests (RFC 9110). `If-Match` prevents lost updates.
 
-use std::fmt;
 use std::hash::{BuildHasher, Hasher};
 use std::str::FromStr;
 
@@ -17,7 +16,7 @@ const CURSOR: &[u8] = b"\"next_cursor\":\"";
 const CURSOR_WITHIN_BYTES: usize = 4096;
 
 /// An entity tag. The tag of a resource with a version number is that number: `"7"`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
 pub struct ETag(String);
 
 impl ETag {
@@ -67,12 +66,6 @@ impl ETag {
     }
 }
 
-impl fmt::Display for ETag {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
 /// The version in `If-Match`: `#[oai(name = "If-Match")] Expected(expect): Expected`. Put it into the command: the state machine
 /// compares versions. `None` without the header, or with `*`.
 #[derive(Debug, Clone, Copy)]
@@ -95,7 +88,7 @@ impl<'a, V: TryFrom<u64>> poem_openapi::ApiExtractor<'a> for Expected<V> {
 }
 
 /// The value of `If-Match`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
 pub struct IfMatch(String);
 
 impl IfMatch {
@@ -135,12 +128,6 @@ impl FromStr for IfMatch {
         } else {
             Ok(Self(text.to_owned()))
         }
-    }
-}
-
-impl fmt::Display for IfMatch {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }
 

@@ -7,7 +7,7 @@ use poem_openapi::registry::MetaSchema;
 use protocol::Timestamp;
 
 /// A local date without a time zone: `2026-11-23`, `format: date`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
 pub struct Date(pub jiff::civil::Date);
 
 impl FromStr for Date {
@@ -22,12 +22,6 @@ impl FromStr for Date {
             });
         let date = if shaped { text.parse().ok() } else { None };
         date.map(Self).ok_or("must be a date of the form YYYY-MM-DD")
-    }
-}
-
-impl fmt::Display for Date {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
     }
 }
 

@@ -18,16 +18,11 @@ const BUCKETS: [f64; 14] =
 pub(crate) type Snapshot = Arc<dyn Fn() + Send + Sync>;
 
 /// The metrics of the process.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Metrics")]
 pub(crate) struct Metrics {
     recorded: PrometheusHandle,
     snapshots: Vec<Snapshot>,
-}
-
-impl std::fmt::Debug for Metrics {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Metrics")
-    }
 }
 
 impl Metrics {

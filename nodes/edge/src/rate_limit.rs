@@ -25,15 +25,11 @@ impl Rate {
 }
 
 /// Limits the requests of each client address, by a token bucket.
+#[derive(derive_more::Debug)]
+#[debug("RequestLimiter")]
 pub struct RequestLimiter {
     buckets: DefaultKeyedRateLimiter<IpAddr>,
     clock: DefaultClock,
-}
-
-impl std::fmt::Debug for RequestLimiter {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("RequestLimiter")
-    }
 }
 
 impl RequestLimiter {

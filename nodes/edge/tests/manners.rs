@@ -4,9 +4,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::support::{ask, server};
-use edge::{ApiError, Deprecation, Json};
-use poem_openapi::{Object, OpenApi, Tags};
-use protocol::Timestamp;
 
 const TOKEN: (&str, &str) = ("authorization", "Bearer good");
 const JSON: (&str, &str) = ("content-type", "application/json");
@@ -171,47 +168,6 @@ async fn traces_are_continued_and_answered() {
     assert_eq!(answer.json()["id"], format!("{response} a=1,b=2"), "calls to services belong to it");
     let own = ask(&server, "GET /v1/notes/trace", &[("traceparent", "00-0-0-0")], "").await;
     assert_eq!(own.json()["id"], format!("{} ", own.header("traceresponse")));
-}
-
-#[derive(Tags)]
-enum Tag {
-    /// Clocks
-    Clocks,
-}
-
-/// A clock.
-#[derive(Debug, Clone, Object)]
-struct Clock {
-    /// Its hand.
-    hour: u8,
-}
-
-struct OldApi;
-
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Clocks")]
-impl OldApi {
-    /// Read the clock
-    #[oai(path = "/clock", method = "get", operation_id = "getClock", deprecated)]
-    async fn get(&self, _caller: edge::Caller) -> Result<Json<Clock>, ApiError> {
-        Ok(Json(Clock { hour: 3 }))
-    }
-}
-
-#[tokio::test]
-async fn a_deprecated_operation_says_so_in_each_response() {
-    let deprecation = Deprecation {
-        operation_id: "getClock",
-        since: Timestamp(1_688_169_599_000),
-        sunset: Some(Timestamp(1_735_689_599_000)),
-        link: "https://inn.example/docs/clocks",
-    };
-    let server = || edge::Server::new(edge::Settings::default()).service("clocks", "Clocks", OldApi);
-    let answer = ask(&server().deprecated(&[deprecation]).endpoint(), "GET /v1/clock", &[], "").await;
-    assert_eq!(answer.header("deprecation"), "@1688169599");
-    assert_eq!(answer.header("sunset"), "Tue, 31 Dec 2024 23:59:59 GMT");
-    assert!(answer.header("link").contains("rel=\"deprecation\""));
-    let undated = std::panic::catch_unwind(|| drop(server().endpoint()));
-    assert!(undated.is_err(), "an operation that is deprecated in the document only");
 }
 
 #[tokio::test]

@@ -20,7 +20,7 @@
 //!   header; what they create is `CreatedUnversioned`.
 //! - All methods of one path are in one `#[OpenApi] impl`.
 //! - A list that is not the same for everybody uses `self.cursors.of(&caller)`. A short list that is read whole uses `Paging`.
-//! - Within `/v1` the API only grows. An operation that will be removed is marked `deprecated`, and listed in `src/services/lib.rs`.
+//! - Within `/v1` the API only grows. An operation that has a successor is marked `deprecated`.
 //! - Every field of a request has a bound: `#[oai(validator(min_length = 1, max_length = 120))]`.
 
 use edge::{

@@ -22,7 +22,8 @@ const FORMAT: u16 = 1;
 const MARGIN_SECS: i64 = 30;
 
 /// A sign-in. Its `Debug` form has no tokens.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("StoredSignIn({}, {})", self.url, self.scope)]
 pub struct StoredSignIn {
     /// The version of this format.
     pub format: u16,
@@ -35,12 +36,6 @@ pub struct StoredSignIn {
     pub refresh_token: Option<String>,
     /// The granted scopes, separated by spaces.
     pub scope: String,
-}
-
-impl std::fmt::Debug for StoredSignIn {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "StoredSignIn({}, {})", self.url, self.scope)
-    }
 }
 
 impl StoredSignIn {

@@ -52,7 +52,7 @@ impl Kind {
 /// When the server cannot be reached, or refuses.
 pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
     let mut client = RetryingClient::with_access(&arguments.access).await?;
-    let kind = arguments.kind.map(|kind| format!("&kind={}", kind.of_row().as_str())).unwrap_or_default();
+    let kind = arguments.kind.map(|kind| format!("&kind={}", kind.of_row().into_str())).unwrap_or_default();
     let mut rows = Vec::new();
     let mut from = String::new();
     let mut left = arguments.limit;
@@ -87,7 +87,7 @@ fn table(rows: &[OutboxRowResponse]) -> String {
         vec![
             row.group.clone(),
             row.row.to_string(),
-            format!("{} {}", row.kind.as_str(), row.name),
+            format!("{} {}", row.kind.into_str(), row.name),
             row.recipient.clone().unwrap_or_default(),
             row.subject.clone().unwrap_or_default(),
             state,

@@ -253,12 +253,11 @@ impl Reporter {
     }
 
     fn message(&self, recipient: &Recipient, cluster: &ClusterResponse) -> Option<Message> {
-        let names = |kinds: &BTreeSet<ProblemKind>| {
-            kinds.iter().copied().map(ProblemKind::as_str).collect::<Vec<_>>()
-        };
+        let names =
+            |kinds: &BTreeSet<ProblemKind>| kinds.iter().map(ProblemKind::into_str).collect::<Vec<_>>();
         let Ledger { open, ended, .. } = &self.stored.ledger;
         let worded = |problem: &cluster_model::Problem| Problem {
-            kind: problem.kind.as_str(),
+            kind: problem.kind.into_str(),
             detail: problem.detail.clone(),
         };
         let problems: Vec<_> = cluster.problems.iter().map(worded).collect();

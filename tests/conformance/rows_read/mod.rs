@@ -10,6 +10,7 @@
 
 mod counter;
 pub(super) mod pages;
+mod posted_twice;
 mod script;
 mod server;
 
@@ -215,8 +216,16 @@ impl Run<'_> {
         assert!(failures.is_empty(), "the history is wrong:\n{}", failures.join("\n"));
     }
 
-    /// Leaves the state as it was.
     async fn measure_all(&mut self, cases: &BTreeSet<Case>) -> Vec<Result<Rows, String>> {
+        self.each_case(cases, Self::measure).await
+    }
+
+    /// Runs `case` with each name, after the steps before it. Leaves the state as it was.
+    async fn each_case<T: std::fmt::Debug>(
+        &mut self,
+        cases: &BTreeSet<Case>,
+        case: impl AsyncFn(&mut Self, &str) -> Result<T, String>,
+    ) -> Vec<Result<T, String>> {
         // The state after each step of the previous case.
         let (present, mut done) = (self.save(), Vec::<(&String, Saved)>::new());
         let mut results = Vec::new();
@@ -229,10 +238,10 @@ impl Run<'_> {
                     self.script.run(&mut self.scene, step).await?;
                     done.push((step, self.save()));
                 }
-                Box::pin(self.measure(name)).await
+                Box::pin(case(self, name)).await
             }
             .await;
-            println!("{name}: {:?}", result.as_ref().map(|rows| rows.values().sum::<u64>()));
+            println!("{name}: {result:?}");
             results.push(result);
         }
         self.restore(&present).await;

@@ -104,6 +104,18 @@ impl Page {
         Err(format!("{status} after the commands {outcomes:?}; {}", summary(&shown)))
     }
 
+    /// The text of the page at which a browser arrives with this answer. Its cookie is not kept.
+    pub async fn text_after(&self, scene: &Scene<Server>, mut answer: Answer) -> String {
+        let mut cookie = scene.values.get(self.by.as_ref().unwrap()).cloned().unwrap_or_default();
+        while answer.header("location").starts_with('/') {
+            if let Some((new, _)) = answer.header("set-cookie").split_once(';') {
+                new.clone_into(&mut cookie);
+            }
+            answer = scene.server.visitor().get(answer.header("location")).header("cookie", &cookie).await;
+        }
+        format!("{} {}", answer.status, TAG.replace_all(&answer.text(), " "))
+    }
+
     /// Opens the page with the form that is sent to `url`.
     async fn shown_fields(
         &self,

@@ -17,6 +17,7 @@ pub struct Script {
     lasting: Vec<String>,
     pub timers: BTreeSet<String>,
     sequences: BTreeMap<String, Vec<String>>,
+    pub differs_twice: BTreeSet<String>,
     pub exports: BTreeMap<String, String>,
     pub whole_house: BTreeMap<String, String>,
     pub steps: BTreeMap<String, Step>,

@@ -66,12 +66,7 @@ impl Served {
             client_requests: unlimited,
             ..edge::Settings::default()
         });
-        let server = services::mount_apis(
-            server.deprecated(services::DEPRECATED),
-            &gallery.client,
-            &gallery.credentials,
-            &gallery.apis,
-        );
+        let server = services::mount_apis(server, &gallery.client, &gallery.credentials, &gallery.apis);
         let site = gallery.site().with_installation(Arc::new(Unconfigured::new(gallery.token_reader())));
         let bound = services::mount_pages(server, site).listen(socket).await.expect("the server starts");
         tokio::spawn(bound.run(std::future::pending()));

@@ -39,6 +39,7 @@ impl Listing<'_> {
             );
             let kind = match kind {
                 RequestKind::Command => "command",
+                RequestKind::Preview => "preview",
                 RequestKind::Event => "event",
                 RequestKind::Report => "effect result",
                 RequestKind::Query(ReadConsistency::Leader) => "query",

@@ -129,6 +129,18 @@ impl Caller {
 }
 
 impl RequestBuilder {
+    /// The same request once more.
+    ///
+    /// # Panics
+    /// When its body is a stream.
+    #[must_use]
+    pub fn repeated(&self) -> Self {
+        Self {
+            inner: self.inner.try_clone().expect("a body of bytes"),
+            request_line: self.request_line.clone(),
+        }
+    }
+
     /// Adds a header.
     #[must_use]
     pub fn header(self, name: &str, value: &str) -> Self {

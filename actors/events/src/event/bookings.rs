@@ -154,7 +154,7 @@ impl From<&ReservationChange> for EventReservation {
         let currency = reservation.total.currency;
         let stay = |stay: &StayOutline| EventStayOutline {
             id: StayId::new(reservation.id, stay.number).to_string(),
-            status: stay.status.as_str().to_owned(),
+            status: stay.status.into_str().to_owned(),
             check_in: date(stay.check_in),
             check_out: date(stay.check_out),
         };
@@ -199,7 +199,7 @@ impl From<&StayProgress> for EventStay {
         Self {
             head: Head::new("stay", StayId::new(progress.reservation, number), progress.is_test),
             version: progress.version,
-            status: status.as_str().to_owned(),
+            status: status.into_str().to_owned(),
             hotel_id: progress.hotel.to_string(),
             reservation_id: progress.reservation.to_string(),
             room_type_id: progress.room_type.to_string(),

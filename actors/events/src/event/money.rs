@@ -221,7 +221,7 @@ impl From<&FolioChange> for EventFolio {
     fn from(folio: &FolioChange) -> Self {
         let line = |line: &PostedLine| EventFolioLine {
             line_number: line.number,
-            kind: line.kind.as_str().to_owned(),
+            kind: line.kind.into_str().to_owned(),
             date: date(line.date),
             amount: line.amount,
             net_amount: line.amount - line.tax,
@@ -322,7 +322,7 @@ impl From<&CompanyPaymentChange> for EventCompanyPayment {
             hotel_id: payment.hotel.to_string(),
             company_id: payment.company.to_string(),
             entry_number: payment.entry,
-            kind: payment.kind.as_str().to_owned(),
+            kind: payment.kind.into_str().to_owned(),
             payment_method: payment.method.map(|method| Some(method).into()),
             amount: payment.amount,
             currency: payment.currency.to_string(),

@@ -134,7 +134,7 @@ impl From<events::Delivery> for WebhookDelivery {
             at: attempt.at.into(),
             duration_ms: attempt.duration_ms,
             status_code: attempt.status,
-            error: attempt.error.map(|error| error.as_str().to_owned()),
+            error: attempt.error.map(|error| error.into_str().to_owned()),
         };
         Self {
             id: delivery.event.to_string(),

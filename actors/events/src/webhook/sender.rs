@@ -69,7 +69,7 @@ impl Sender {
         };
         let duration_ms = u32::try_from(began.elapsed().as_millis()).unwrap_or(u32::MAX);
         if let Some(error) = error {
-            tracing::debug!(endpoint = %endpoint.id, event = %event.id, ?status, error = error.as_str(), "a delivery failed");
+            tracing::debug!(endpoint = %endpoint.id, event = %event.id, ?status, error = error.into_str(), "a delivery failed");
             edge::count("auberge_webhook_failures_total");
         } else {
             edge::count("auberge_webhook_deliveries_total");

@@ -7,8 +7,10 @@ use crate::response::ApiResponse;
 
 /// The error for an operation that the status of an intent does not allow.
 pub(crate) fn unexpected(intent: &Intent, operation: &str, base: &str) -> ApiResponse {
-    let message =
-        format!("You cannot {operation} this intent because it has a status of {}.", intent.status.as_str());
+    let message = format!(
+        "You cannot {operation} this intent because it has a status of {}.",
+        intent.status.into_str()
+    );
     let body = json!({
         "type": "invalid_request_error",
         "code": format!("{}_unexpected_state", intent.object()),
@@ -71,7 +73,7 @@ pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
         ("next_action", json!(action)),
         ("payment_method", json!(intent.payment_method)),
         ("payment_method_types", json!(["card"])),
-        ("status", json!(intent.status.as_str())),
+        ("status", json!(intent.status.into_str())),
     ] {
         object[name] = value;
     }

@@ -21,8 +21,9 @@ use crate::{disputes, saved_cards, webhooks};
 pub(crate) const PAYMENTS: &str = "intent";
 pub(crate) const SETUPS: &str = "setup";
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub(crate) enum Status {
     RequiresPaymentMethod,
     RequiresConfirmation,
@@ -30,19 +31,6 @@ pub(crate) enum Status {
     Succeeded,
     Canceled,
     Processing,
-}
-
-impl Status {
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::RequiresPaymentMethod => "requires_payment_method",
-            Self::RequiresConfirmation => "requires_confirmation",
-            Self::RequiresAction => "requires_action",
-            Self::Succeeded => "succeeded",
-            Self::Canceled => "canceled",
-            Self::Processing => "processing",
-        }
-    }
 }
 
 /// Why the last attempt failed.

@@ -106,15 +106,8 @@ fn wrong(code: &str, param: &str, message: &str) -> ApiResponse {
     ApiResponse::error(402, json!({"type": "card_error", "code": code, "param": param, "message": message}))
 }
 
-/// The year and month of this day in UTC, by the civil calendar (Howard Hinnant, "chrono-compatible low-level date
-/// algorithms").
+/// The year and month of this day in UTC.
 fn today() -> (u32, u32) {
-    let days = now_secs() / 86_400 + 719_468;
-    let day_of_era = days % 146_097;
-    let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let from_march = (5 * day_of_year + 2) / 153;
-    let month = if from_march < 10 { from_march + 3 } else { from_march - 9 };
-    let year = days / 146_097 * 400 + year_of_era + u64::from(month <= 2);
-    (u32::try_from(year).unwrap_or(u32::MAX), u32::try_from(month).unwrap_or(1))
+    let now = jiff::tz::Offset::UTC.to_datetime(jiff::Timestamp::now());
+    (now.year().unsigned_abs().into(), now.month().unsigned_abs().into())
 }

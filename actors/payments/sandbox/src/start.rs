@@ -105,14 +105,10 @@ pub struct Running {
     deliveries: JoinHandle<()>,
 }
 
+#[derive(derive_more::Debug)]
+// Without the keys.
+#[debug("Bank")]
 struct BankHandle(Arc<Bank>);
-
-/// Without the keys.
-impl std::fmt::Debug for BankHandle {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Bank")
-    }
-}
 
 impl Sandbox {
     /// Opens the store and listens.

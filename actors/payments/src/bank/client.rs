@@ -20,7 +20,8 @@ use super::transport::{BankRequest, Http, Transport};
 const TIMEOUT: Duration = Duration::from_secs(25);
 
 /// The address and the key of the bank.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("BankSettings({base_url:?})")]
 pub struct BankSettings {
     /// `https://api.stripe.com`, or any server with the same API; without `/v1`. Empty if there is no bank.
     pub base_url: String,
@@ -30,12 +31,6 @@ pub struct BankSettings {
     pub sandbox: bool,
     /// The deadline of a request; `None`: 25 seconds.
     pub timeout: Option<Duration>,
-}
-
-impl std::fmt::Debug for BankSettings {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("BankSettings").field("base_url", &self.base_url).finish_non_exhaustive()
-    }
 }
 
 impl BankSettings {

@@ -33,14 +33,9 @@ pub const WEBHOOK_EVENTS: [&str; 14] = [
 ];
 
 /// The secret that the bank signs with. It is never printed.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("WebhookSecret")]
 pub struct WebhookSecret(String);
-
-impl std::fmt::Debug for WebhookSecret {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("WebhookSecret")
-    }
-}
 
 impl WebhookSecret {
     /// `whsec_…`, unchanged.

@@ -67,8 +67,10 @@ pub enum FindingOutcome {
 }
 
 /// A difference between the bank, payments and reservations.
-#[derive(Clone, PartialEq, Eq, Object)]
+#[derive(Clone, PartialEq, Eq, Object, derive_more::Debug)]
 #[oai(skip_serializing_if_is_none)]
+// Personal data is never logged.
+#[debug("Finding({payment_id:?})")]
 pub struct Finding {
     /// The payment. There is at most one finding of each.
     pub payment_id: Id<PaymentId>,
@@ -125,13 +127,6 @@ pub struct FindingRooms {
     pub check_out: edge::Date,
     /// The number of rooms.
     pub rooms: u32,
-}
-
-impl std::fmt::Debug for Finding {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Finding").field("payment_id", &self.payment_id).finish_non_exhaustive()
-    }
 }
 
 /// The operations on findings.

@@ -260,7 +260,7 @@ impl std::fmt::Display for TimelineEvent {
             Self::CardSaved => "card_saved",
             Self::Voided => "voided",
             Self::RefundsWithdrawn => "refunds_withdrawn",
-            Self::DisputeChanged { status } => return write!(f, "dispute_{}", status.as_str()),
+            Self::DisputeChanged { status } => return write!(f, "dispute_{}", status.into_str()),
         })
     }
 }

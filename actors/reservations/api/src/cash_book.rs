@@ -1,6 +1,6 @@
 //! Operations on the cash book.
 
-use api_types::{Balance, Body, Id, PathId, Scoped, contract_date, date, scope};
+use api_types::{Balance, Body, Id, PathId, Schema, Scoped, contract_date, date, scope};
 use contracts::reservations::{
     self as contract, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures,
     ReverseCashEntry,
@@ -8,27 +8,12 @@ use contracts::reservations::{
 use domain::{CompanyId, HotelId, ReservationId};
 use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 use use_cases::authors::Authors;
 
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
-
-/// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
-/// `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "CashKind")]
-enum CashEntryKind {
-    CashIn,
-    CashOut,
-    Payout,
-    Count,
-    Reversal,
-    Payment,
-    Refund,
-    TipPayout,
-}
 
 /// An entry of the cash book.
 #[derive(Clone, Object)]
@@ -41,7 +26,7 @@ struct CashEntry {
     /// The business date.
     date: edge::Date,
     /// Its kind.
-    kind: CashEntryKind,
+    kind: Schema<CashKind>,
     /// In minor units; negative if cash has left the drawer. For a `count` it is the difference.
     amount: i64,
     /// The cash in the drawer after it. For a `count` it is the cash that was counted.

@@ -2,7 +2,7 @@
 
 mod shapes;
 
-use api_types::{Body, Id, PathId, Scoped, scope};
+use api_types::{Body, Id, PathId, Schema, Scoped, scope};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, AuditTask, CloseLostPeriod, Comparison, GetEmergencyList, GetNightAudit, GetReport, Nights,
@@ -96,35 +96,12 @@ struct LostPeriod {
 #[derive(Debug, Object)]
 struct NightAuditTask {
     /// The reason.
-    kind: NightAuditTaskKind,
+    kind: Schema<AuditTask>,
     /// The reservation.
     reservation_id: Id<ReservationId>,
     /// The room, from `stays` of the reservation. Absent if the task is about all of it.
     #[oai(skip_serializing_if_is_none)]
     stay_id: Option<Id<StayId>>,
-}
-
-/// Why a reservation needs a decision.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "AuditTask")]
-enum NightAuditTaskKind {
-    OverdueArrival,
-    OverdueDeparture,
-    NoRoom,
-    PaymentRequested,
-    OpenBalance,
-    CancelledAtPortal,
-    OwedToGuest,
-    OverdueDeposit,
-    Dispute,
-    OutdatedInvoice,
-    UnexplainedRefund,
-    PortalAmount,
-    VirtualCard,
-    MissingInvoice,
-    KeysWithheld,
-    UnsentMail,
-    KeysExposed,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -406,5 +383,5 @@ async fn rendered(shared: &Shared, request: RenderDocument) -> Result<Vec<u8>, A
 
 fn file(accepted: Option<&str>, comparison: &Comparison, subject: Subject) -> Csv {
     let bytes = report::csv(reader(accepted), comparison, subject).into();
-    Csv { name: format!("report-{}.csv", subject.as_str()), bytes }
+    Csv { name: format!("report-{}.csv", subject.into_str()), bytes }
 }

@@ -17,17 +17,19 @@ use crate::records::{BLOCKS, RESERVATIONS, short_hash};
 
 /// The hashes by which two pick-ups have the same guest: of the present and the confirmed mailbox, and of the account or browser.
 /// A partner books for many guests, so it has none of its own.
-pub(crate) fn hashes(found: &Reservation) -> BTreeSet<u64> {
-    let booker = &found.booker;
+pub(crate) fn hashes(reservation: &Reservation) -> BTreeSet<u64> {
+    let booker = &reservation.booker;
     let addresses = booker.guest.email.as_deref().into_iter().chain(booker.first_email());
     let owner = booker.owner.is_guest().then(|| short_hash(&booker.owner.subject()));
     addresses.map(|address| short_hash(&domain::email::mailbox(address))).chain(owner).collect()
 }
 
 /// A reservation's keys in [`BY_BLOCK_GUEST`].
-pub(crate) fn keys(found: &Reservation) -> Vec<(BlockId, u64, ReservationId)> {
-    let Some(block) = found.origin.block.filter(|_| found.status().takes_rooms()) else { return Vec::new() };
-    hashes(found).into_iter().map(|hash| (block, hash, found.id)).collect()
+pub(crate) fn keys(reservation: &Reservation) -> Vec<(BlockId, u64, ReservationId)> {
+    let Some(block) = reservation.origin.block.filter(|_| reservation.status().takes_rooms()) else {
+        return Vec::new();
+    };
+    hashes(reservation).into_iter().map(|hash| (block, hash, reservation.id)).collect()
 }
 
 /// Refuses a hold that is new, or has a new address.

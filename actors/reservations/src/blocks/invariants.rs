@@ -22,8 +22,8 @@ pub(crate) fn all(view: &View<'_>) -> Vec<String> {
 }
 
 /// The block of a reservation exists.
-pub(crate) fn a_pick_up_has_its_block(view: &View<'_>, found: &Reservation) -> Option<String> {
-    let block = found.origin.block?;
+pub(crate) fn a_pick_up_has_its_block(view: &View<'_>, reservation: &Reservation) -> Option<String> {
+    let block = reservation.origin.block?;
     (!view.has(&BLOCKS, &block))
-        .then(|| format!("{} is a pick-up of {block}, which does not exist", found.id))
+        .then(|| format!("{} is a pick-up of {block}, which does not exist", reservation.id))
 }

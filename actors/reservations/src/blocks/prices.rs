@@ -67,12 +67,12 @@ fn standard_price(hotel: &Hotel, calendar: &Calendar, rooms: &BlockRooms, night:
 }
 
 /// A reservation's entry in [`BILLED_BY_BLOCK`]. A cancelled one counts with its fee.
-pub(crate) fn billed(found: &Reservation) -> Option<((BlockId, CompanyId), u64)> {
-    let (block, company) = found.origin.block.zip(found.billing.company)?;
-    let amount = if found.status() == Status::Held {
-        found.company_total()
+pub(crate) fn billed(reservation: &Reservation) -> Option<((BlockId, CompanyId), u64)> {
+    let (block, company) = reservation.origin.block.zip(reservation.billing.company)?;
+    let amount = if reservation.status() == Status::Held {
+        reservation.company_total()
     } else {
-        found.folio.sum_of(Payer::Company(company), FolioItem::is_charge)
+        reservation.folio.sum_of(Payer::Company(company), FolioItem::is_charge)
     };
     (amount > 0).then_some(((block, company), amount.unsigned_abs()))
 }

@@ -185,12 +185,12 @@ group::trees!(
 pub(crate) const CHANGED: u8 = u8::MAX;
 
 /// The kind of a reservation's retention period, and its first day.
-fn retention(found: &Reservation) -> Option<(u8, Date)> {
-    if found.booker.erased_at.is_some() && !holds::is_abandoned(found) {
-        found.has_invoice().then(|| (period::DOCUMENTS, found.last_document_date()))
-    } else if found.was_confirmed() {
-        Some((period::STAY, found.dates().check_out()))
+fn retention(reservation: &Reservation) -> Option<(u8, Date)> {
+    if reservation.booker.erased_at.is_some() && !holds::is_abandoned(reservation) {
+        reservation.has_invoice().then(|| (period::DOCUMENTS, reservation.last_document_date()))
+    } else if reservation.was_confirmed() {
+        Some((period::STAY, reservation.dates().check_out()))
     } else {
-        (found.status() != Status::Held).then(|| (period::HOLD, period::day(found.updated_at)))
+        (reservation.status() != Status::Held).then(|| (period::HOLD, period::day(reservation.updated_at)))
     }
 }

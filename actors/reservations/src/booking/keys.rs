@@ -66,7 +66,7 @@ pub(super) fn is_pending(turn: &Turn<'_>, reservation: &Reservation) -> bool {
 }
 
 /// Sends the mail if a write has made it due. `before` is the stored version, and the caller stores `after`.
-pub(super) fn follow(
+pub(super) fn mail_if_due(
     turn: &mut Turn<'_>,
     before: Option<&Reservation>,
     after: &mut Reservation,

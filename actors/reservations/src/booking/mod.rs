@@ -123,10 +123,10 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
 
 /// Whether a portal's revision could not be applied, and no later revision or change by staff has shown that
 /// the stay continues.
-pub(crate) fn is_cancelled_at_portal(found: &Reservation) -> bool {
+pub(crate) fn is_cancelled_at_portal(reservation: &Reservation) -> bool {
     use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
     let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
-    found.events().rfind(is_decisive) == Some(RevisionNotApplied)
+    reservation.events().rfind(is_decisive) == Some(RevisionNotApplied)
 }
 
 /// The author of this turn's timeline entries. `None` for services and timers.

@@ -20,7 +20,7 @@ use crate::records::RESERVATIONS;
 const WITHHELD_NAME: &str = "Guest";
 
 /// Notes who has changed the details of a reservation that is being written.
-pub(super) fn follow(caller: &Principal, before: Option<&Reservation>, after: &mut Reservation) {
+pub(super) fn note_who_changed(caller: &Principal, before: Option<&Reservation>, after: &mut Reservation) {
     let Some(before) = before.filter(|before| matches!(before.booker.owner, Owner::Client(_))) else {
         return;
     };
@@ -54,9 +54,10 @@ pub(super) fn note(caller: &Principal, reservation: &mut Reservation, detail: Gu
 }
 
 /// A partner that changes one of the guest's details sends the others back as it has read them. That must not remove them.
-pub(super) fn keep_withheld(caller: &Principal, found: &Reservation, sent: &mut Guest) {
-    let stored = &found.booker.guest;
-    let is_withheld = |detail| found.booker.withheld.contains(&detail) && is_partner(caller, found);
+pub(super) fn keep_withheld(caller: &Principal, reservation: &Reservation, sent: &mut Guest) {
+    let stored = &reservation.booker.guest;
+    let is_withheld =
+        |detail| reservation.booker.withheld.contains(&detail) && is_partner(caller, reservation);
     if is_withheld(GuestDetail::Name) && sent.name == WITHHELD_NAME {
         sent.name.clone_from(&stored.name);
     }
@@ -93,27 +94,28 @@ pub(crate) fn limit_answer(view: &View<'_>, caller: &Principal, answer: &mut Ans
     Ok(())
 }
 
-fn limit(caller: &Principal, found: &mut Reservation) {
-    if is_partner(caller, found) {
-        withhold(found);
+fn limit(caller: &Principal, reservation: &mut Reservation) {
+    if is_partner(caller, reservation) {
+        withhold(reservation);
         // It must not learn where the guest sleeps. Other rooms are provisional, and no response has them.
         let has_room = |stay: &&mut Stay| {
             stay.is_room_locked || matches!(stay.state, StayState::InHouse | StayState::Departed { .. })
         };
-        for stay in found.stays.iter_mut().chain(&mut found.cancelled_stays).filter(has_room) {
+        for stay in reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays).filter(has_room) {
             stay.nights.iter_mut().for_each(|night| night.room = None);
         }
     }
 }
 
 /// Whether the caller may read a stay's entry in the register.
-pub(super) fn may_read_entry(caller: &Principal, found: &Reservation, stay: u16) -> bool {
-    !is_partner(caller, found) || !found.booker.withheld.contains(&GuestDetail::Registration(stay))
+pub(super) fn may_read_entry(caller: &Principal, reservation: &Reservation, stay: u16) -> bool {
+    !is_partner(caller, reservation)
+        || !reservation.booker.withheld.contains(&GuestDetail::Registration(stay))
 }
 
 /// Removes the texts that the partner has not sent.
-pub(super) fn withhold(found: &mut Reservation) {
-    let booker = &mut found.booker;
+pub(super) fn withhold(reservation: &mut Reservation) {
+    let booker = &mut reservation.booker;
     for detail in &booker.withheld {
         match *detail {
             GuestDetail::Name if booker.erased_at.is_none() => {
@@ -126,15 +128,15 @@ pub(super) fn withhold(found: &mut Reservation) {
             GuestDetail::InvoiceAddress => booker.details.invoice = None,
             GuestDetail::Country => booker.details.country = None,
             GuestDetail::RoomGuest(number) => {
-                let stays = found.stays.iter_mut().chain(&mut found.cancelled_stays);
+                let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
                 stays.filter(|stay| stay.number == number).for_each(|stay| stay.guest_name = None);
             }
             GuestDetail::Name | GuestDetail::Registration(_) => {}
         }
     }
-    found.correspondence.notes.clear();
-    found.correspondence.messages.clear();
-    for line in &mut found.folio.lines {
+    reservation.correspondence.notes.clear();
+    reservation.correspondence.messages.clear();
+    for line in &mut reservation.folio.lines {
         if let FolioItem::Incidental { name, .. } = &mut line.item {
             ERASED_ITEM.clone_into(name);
         }
@@ -162,10 +164,10 @@ fn may_read(view: &View<'_>, caller: &Principal, status: &InvoiceStatus) -> bool
 /// The reservation, if the caller is its partner. It is read only for clients.
 fn booked_by(view: &View<'_>, caller: &Principal, id: ReservationId) -> Option<Reservation> {
     let Some(Owner::Client(_)) = Owner::of_subject(caller.effective_subject()) else { return None };
-    view.get(&RESERVATIONS, &id).filter(|found| is_partner(caller, found))
+    view.get(&RESERVATIONS, &id).filter(|reservation| is_partner(caller, reservation))
 }
 
-fn is_partner(caller: &Principal, found: &Reservation) -> bool {
-    matches!(&found.booker.owner, Owner::Client(partner) if partner == caller.effective_subject())
-        && !staff_may(caller, found.hotel, scope::RESERVATIONS_READ)
+fn is_partner(caller: &Principal, reservation: &Reservation) -> bool {
+    matches!(&reservation.booker.owner, Owner::Client(partner) if partner == caller.effective_subject())
+        && !staff_may(caller, reservation.hotel, scope::RESERVATIONS_READ)
 }

@@ -58,20 +58,20 @@ fn get_guest_contact(
     caller: &Principal,
     request: &GetGuestContact,
 ) -> Result<GuestContact, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    if !access::has_guest_rights(caller, &found) && !access::mails_guests(caller) {
+    let reservation = visible(view, caller, request.reservation)?;
+    if !access::has_guest_rights(caller, &reservation) && !access::mails_guests(caller) {
         return Err(Refusal::NotTheGuest);
     }
-    let link = found.link();
-    let contracts::reservations::Booker { guest, details, .. } = found.booker;
+    let link = reservation.link();
+    let contracts::reservations::Booker { guest, details, .. } = reservation.booker;
     Ok(GuestContact { name: guest.name, email: guest.email, link, details })
 }
 
 #[group::handler]
 fn list_notes(view: &View<'_>, caller: &Principal, request: &ListNotes) -> Result<Vec<Note>, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    access::require(caller, found.hotel, scope::RESERVATIONS_READ)?;
-    Ok(found.correspondence.notes)
+    let reservation = visible(view, caller, request.reservation)?;
+    access::require(caller, reservation.hotel, scope::RESERVATIONS_READ)?;
+    Ok(reservation.correspondence.notes)
 }
 
 /// The booking with this number and email address.
@@ -99,34 +99,34 @@ fn get_reservation(
 
 #[group::handler]
 fn preview_price(view: &View<'_>, caller: &Principal, request: PreviewPrice) -> Result<StayChange, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    access::require(caller, found.hotel, scope::DESK_WRITE)?;
+    let reservation = visible(view, caller, request.reservation)?;
+    access::require(caller, reservation.hotel, scope::DESK_WRITE)?;
     if let Some(quote) = &request.quote {
         super::sale::hold::check_quote(quote, quote.stay.length())?;
     }
-    let hotel = hotel(view, found.hotel)?.hotel;
-    let now = clock::now_in(view, found.hotel);
+    let hotel = hotel(view, reservation.hotel)?.hotel;
+    let now = clock::now_in(view, reservation.hotel);
     let today = hotel.times.business_date(&crate::frame::zone::named(&hotel.time_zone), now);
-    let found = split::for_change(found, request.stay)?;
-    let list_total = request.quote.as_ref().map_or_else(|| found.as_quote().total, |quote| quote.total);
-    let quote = super::change::price::quote(&found, &hotel, request, (now, today))?;
-    let change = ChangeStay::new(found.id, quote);
-    let mut change = terms(Caller::of(caller, &found), &found, &hotel, change, now)?;
+    let reservation = split::for_change(reservation, request.stay)?;
+    let list_total = request.quote.as_ref().map_or_else(|| reservation.as_quote().total, |quote| quote.total);
+    let quote = super::change::price::quote(&reservation, &hotel, request, (now, today))?;
+    let change = ChangeStay::new(reservation.id, quote);
+    let mut change = terms(Caller::of(caller, &reservation), &reservation, &hotel, change, now)?;
     change.quote.list_total = Some(list_total);
     Ok(change)
 }
 
 #[group::handler]
 fn get_payable(view: &View<'_>, caller: &Principal, request: &GetPayable) -> Result<Payable, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
+    let reservation = visible(view, caller, request.reservation)?;
     let payable = receipt::payable(
-        &found,
-        &hotel(view, found.hotel)?.hotel,
+        &reservation,
+        &hotel(view, reservation.hotel)?.hotel,
         request.amount,
         request.at_hotel,
         request.payer,
     );
-    let is_busy = found.dues.open_payment.is_some();
+    let is_busy = reservation.dues.open_payment.is_some();
     payable
         .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })
         .map_err(Refusal::NotPayable)
@@ -143,10 +143,10 @@ fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<P
 /// receives it, and stays open until then.
 #[group::handler]
 fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied) -> bool {
-    let Ok(found) = visible(view, caller, request.reservation) else { return true };
-    let open = found.dues.open_payment;
+    let Ok(reservation) = visible(view, caller, request.reservation) else { return true };
+    let open = reservation.dues.open_payment;
     let Some(left) = request.left else { return open != Some(request.payment) };
-    let known = found.billing.payments.iter().find(|known| known.id == request.payment);
+    let known = reservation.billing.payments.iter().find(|known| known.id == request.payment);
     // The replacement of a voided payment is open until it has arrived.
     known.is_none_or(|known| {
         known.left() <= left && (known.outcome != PaymentOutcome::Voided || open.is_none())

@@ -112,7 +112,7 @@ pub(super) fn keep_closed_nights(
 }
 
 /// Records new prices in a portal's version of a room, so that they do not count as changes by the front desk.
-pub(super) fn follow_prices(base: &mut PortalStay, before: &Quote, after: &Quote) {
+pub(super) fn record_portal_prices(base: &mut PortalStay, before: &Quote, after: &Quote) {
     for (night, price) in base.dates.nights().zip(&mut base.prices) {
         let mut prices = before.priced_nights().zip(&after.nightly);
         *price = prices.find(|(old, _)| *old == (night, *price)).map_or(*price, |(_, new)| *new);
@@ -251,7 +251,9 @@ fn set_prices(reservation: &mut Reservation, before: &Quote, after: &Quote) {
     let numbers: Vec<_> =
         reservation.stays.iter().filter(|stay| is_own(stay)).map(|stay| stay.number).collect();
     let bases = reservation.origin.portal.iter_mut().flat_map(|record| &mut record.stays);
-    bases.filter(|base| numbers.contains(&base.number)).for_each(|base| follow_prices(base, before, after));
+    bases
+        .filter(|base| numbers.contains(&base.number))
+        .for_each(|base| record_portal_prices(base, before, after));
 }
 
 /// The price of a day use was agreed with its taxes, so it keeps its amount.

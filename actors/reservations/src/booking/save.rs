@@ -43,12 +43,12 @@ pub(super) fn save_with(
 fn settle_folio(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation, now: Timestamp) {
     tax_change::catch_up(turn, before, after, now);
     if !after.missing_transfers().is_empty() {
-        Posting::at(turn, after, now).follow_portal(after);
+        Posting::at(turn, after, now).fit_transfer_to_portal(after);
     }
     if write_offs::make_credit(after) {
         Posting::at(turn, after, now).shrink_write_offs(after);
     }
-    refund::follow_balances(turn, after);
+    refund::drop_used_up_refunds(turn, after);
 }
 
 fn next_version(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation, now: Timestamp) {
@@ -84,7 +84,7 @@ fn link_guests(
     now: Timestamp,
     events: &mut Vec<Change>,
 ) {
-    partner::follow(turn.caller(), before, after);
+    partner::note_who_changed(turn.caller(), before, after);
     guests::matching::update(turn, before, after, now, events);
     sale::unpaid::forget_network(after);
 }
@@ -99,9 +99,9 @@ pub(super) fn write_linked(
     now: Timestamp,
     is_transferred: bool,
 ) -> Reservation {
-    register::entries::follow(turn, before, &mut after);
+    register::entries::update_dates(turn, before, &mut after);
     if !is_transferred {
-        keys::follow(turn, before, &mut after, now);
+        keys::mail_if_due(turn, before, &mut after, now);
     }
     versions::publish(turn, before, &mut after, other_events, now);
     books::update(turn, before, &after, is_transferred);

@@ -10,7 +10,7 @@ use crate::{Turn, companies};
 #[group::handler]
 fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
     let entry = companies::settlements::settle(turn, request)?;
-    follow(turn, &entry);
+    record_entry(turn, &entry);
     Ok(entry)
 }
 
@@ -20,13 +20,13 @@ fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> Result<Accou
     let last = last_entry(turn, request.company).map_or(0, |(number, _)| number);
     let reversal = companies::payments::reverse(turn, request)?;
     if reversal.number > last {
-        follow(turn, &reversal);
+        record_entry(turn, &reversal);
     }
     Ok(reversal)
 }
 
 /// Called once for each new entry that can be a settlement, or the reversal of one.
-pub(crate) fn follow(turn: &mut Turn<'_>, entry: &AccountEntry) {
+pub(crate) fn record_entry(turn: &mut Turn<'_>, entry: &AccountEntry) {
     let AccountItem::Settlement { bookings } = &entry.item else { return };
     let sign = if entry.cancels.is_some() { -1 } else { 1 };
     for item in bookings {

@@ -126,13 +126,14 @@ fn find(
 }
 
 /// The rows of a reservation in [`ADJUSTMENTS`]. The agreed price of a hold counts once it is confirmed.
-pub(crate) fn of_reservation(found: &Reservation) -> Vec<(AdjustmentKey, AdjustmentRow)> {
-    if found.folio.lines.is_empty() && !found.was_confirmed() {
+pub(crate) fn of_reservation(reservation: &Reservation) -> Vec<(AdjustmentKey, AdjustmentRow)> {
+    if reservation.folio.lines.is_empty() && !reservation.was_confirmed() {
         return Vec::new();
     }
-    let lines = (1..).zip(&found.folio.lines);
-    let lines = lines.filter_map(|(number, line)| Some((line.posted_at, number, of_line(found, line)?)));
-    let prices = (FIRST_PRICE..).zip(&found.terms.agreed_prices).map(|(number, price)| {
+    let lines = (1..).zip(&reservation.folio.lines);
+    let lines =
+        lines.filter_map(|(number, line)| Some((line.posted_at, number, of_line(reservation, line)?)));
+    let prices = (FIRST_PRICE..).zip(&reservation.terms.agreed_prices).map(|(number, price)| {
         let adjustment = Adjustment {
             kind: AdjustmentKind::AgreedPrice,
             by: price.by.clone(),
@@ -143,20 +144,28 @@ pub(crate) fn of_reservation(found: &Reservation) -> Vec<(AdjustmentKey, Adjustm
         (price.at, number, adjustment)
     });
     let row = |(at, number, adjustment): (Timestamp, u32, Adjustment)| {
-        let row = AdjustmentRow { adjustment, currency: found.currency, test_bank: found.origin.test_bank };
-        ((found.hotel, at, found.id, number), row)
+        let row = AdjustmentRow {
+            adjustment,
+            currency: reservation.currency,
+            test_bank: reservation.origin.test_bank,
+        };
+        ((reservation.hotel, at, reservation.id, number), row)
     };
     lines.chain(prices).map(row).collect()
 }
 
 /// The copies by which a line has moved, was split or was replaced change no amount, and do not count. Nor does a share.
-fn of_line(found: &Reservation, line: &FolioLine) -> Option<Adjustment> {
+fn of_line(reservation: &Reservation, line: &FolioLine) -> Option<Adjustment> {
     let by = line.by.as_ref().filter(|_| line.moved_from.or(line.split_from).or(line.replaces).is_none())?;
     if line.item.is_share() {
         return None;
     }
     let is_moved_credit = |id| {
-        found.billing.payments.iter().any(|one| one.id == id && one.method == Some(HotelMethod::MovedCredit))
+        reservation
+            .billing
+            .payments
+            .iter()
+            .any(|one| one.id == id && one.method == Some(HotelMethod::MovedCredit))
     };
     let kind = match (&line.item, line.reverses) {
         // A move that is taken back counts once: here, where it has its reason.

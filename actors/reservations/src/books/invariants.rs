@@ -31,32 +31,36 @@ impl Check {
         Self { books, unentered: BTreeMap::new(), nights: BTreeMap::new(), roundings: BTreeMap::new() }
     }
 
-    pub fn add(&mut self, view: &View<'_>, found: &Reservation) -> Option<String> {
-        let Some(books) = self.books.get(&found.hotel) else {
-            return (!found.folio.lines.is_empty()).then(|| format!("{}: its hotel has no books", found.id));
+    pub fn add(&mut self, view: &View<'_>, reservation: &Reservation) -> Option<String> {
+        let Some(books) = self.books.get(&reservation.hotel) else {
+            return (!reservation.folio.lines.is_empty())
+                .then(|| format!("{}: its hotel has no books", reservation.id));
         };
-        let posted = view.get(&POSTED, &(books.hotel, books.series, found.id.0, 0));
+        let posted = view.get(&POSTED, &(books.hotel, books.series, reservation.id.0, 0));
         let dated = posted.unwrap_or_default().dated();
         // Until its repair, a reservation has the figures of an earlier release.
         let is_repaired =
-            books.derivation == DERIVATION && books.repairing.is_none_or(|last| found.id <= last);
+            books.derivation == DERIVATION && books.repairing.is_none_or(|last| reservation.id <= last);
         let is_posted = !is_repaired
-            || PostedFigures::of(&reservation::derive(books, found)) == PostedFigures::of(&dated);
-        let has_vat = dated.is_empty() || vat::is_that_of_the_invoices(view, found, &dated);
+            || PostedFigures::of(&reservation::derive(books, reservation)) == PostedFigures::of(&dated);
+        let has_vat = dated.is_empty() || vat::is_that_of_the_invoices(view, reservation, &dated);
         // Later books begin without the entries of earlier documents.
         if !dated.is_empty() && books.series == 0 && !books.is_restored {
-            self.roundings.extend(vat::roundings(view, found));
+            self.roundings.extend(vat::roundings(view, reservation));
         }
-        self.unentered.insert((found.hotel, found.id), fingerprint_of_all(books, &dated));
+        self.unentered.insert((reservation.hotel, reservation.id), fingerprint_of_all(books, &dated));
         for (date, figures) in dated {
             if date >= books.open_day {
-                self.nights.entry((found.hotel, date)).or_default().add_all(only(figures, is_counted));
+                self.nights.entry((reservation.hotel, date)).or_default().add_all(only(figures, is_counted));
             }
         }
         if !is_posted {
-            return Some(format!("{}: the figures of its folio are not those that were posted", found.id));
+            return Some(format!(
+                "{}: the figures of its folio are not those that were posted",
+                reservation.id
+            ));
         }
-        (!has_vat).then(|| format!("{}: its invoices and the journal differ in VAT", found.id))
+        (!has_vat).then(|| format!("{}: its invoices and the journal differ in VAT", reservation.id))
     }
 
     pub fn finish(mut self, view: &View<'_>) -> Vec<String> {

@@ -67,7 +67,7 @@ pub(super) fn lines(hotel: HotelId, date: Date, row: &JournalRow) -> String {
     };
     let line = |entry: &JournalEntry| Line {
         date: date.to_string(),
-        id: spreadsheets::journal::entry_id(hotel, entry),
+        id: entry.id(hotel),
         kind: entry.kind().to_owned(),
         origin: origin(row),
         postings: entry.postings.iter().map(posting).collect(),

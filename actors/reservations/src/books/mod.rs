@@ -119,7 +119,7 @@ impl Books {
             books.wake_at(turn, now);
         }
         if now >= books.closes_at {
-            books.follow_clock(turn, &hotel_of(turn, hotel));
+            books.open_business_date(turn, &hotel_of(turn, hotel));
         }
         books.store(turn);
         books
@@ -152,7 +152,7 @@ impl Books {
 
     /// Opens the hotel's business date, unless a later day is open already or days stay open after a loss, and sets the timer for its
     /// end. The caller stores the books.
-    pub fn follow_clock(&mut self, turn: &mut Turn<'_>, hotel: &Hotel) {
+    pub fn open_business_date(&mut self, turn: &mut Turn<'_>, hotel: &Hotel) {
         let zone = zone::in_turn(turn, &hotel.time_zone);
         let now = HotelClock::of(turn, hotel.id).now;
         let open_until = losses::days_open_until(turn, hotel.id);

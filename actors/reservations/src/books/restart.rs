@@ -29,7 +29,7 @@ pub(crate) fn begin(turn: &mut Turn<'_>, hotel: &Hotel, earlier: Option<&Books>)
             }
         }
     }
-    books.follow_clock(turn, hotel);
+    books.open_business_date(turn, hotel);
     books.store(turn);
     books
 }
@@ -74,7 +74,7 @@ fn batch_after(
 }
 
 /// The bank has changed: the books after those of this hotel follow it.
-pub(crate) fn follow_bank(turn: &mut Turn<'_>, after: HotelId) {
+pub(crate) fn restart_for_bank(turn: &mut Turn<'_>, after: HotelId) {
     let batch = turn.scan_after(&BOOKS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {
         turn.schedule(turn.now(), Timer::FollowBank(*last));
@@ -97,7 +97,7 @@ pub(crate) fn check_currency(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refu
 }
 
 /// The hotel is about to be written as `after`. The days that are over close by its settings so far.
-pub(crate) fn follow_hotel(turn: &mut Turn<'_>, before: &Hotel, after: &Hotel) {
+pub(crate) fn before_hotel_changes(turn: &mut Turn<'_>, before: &Hotel, after: &Hotel) {
     if !turn.has(&BOOKS, &after.id) {
         return;
     }
@@ -106,7 +106,7 @@ pub(crate) fn follow_hotel(turn: &mut Turn<'_>, before: &Hotel, after: &Hotel) {
     if books.currency != after.currency {
         begin(turn, after, Some(&books));
     } else if (before.times.day_end, &before.time_zone) != (after.times.day_end, &after.time_zone) {
-        books.follow_clock(turn, after);
+        books.open_business_date(turn, after);
         books.store(turn);
     }
 }

@@ -11,10 +11,10 @@ use super::Dated;
 use crate::records::INVOICES;
 
 /// Once all charges are invoiced, the valid invoices have the VAT of the reservation's figures at each rate, before their rounding.
-pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figures: &Dated) -> bool {
-    let is_invoiced = found.lines_to_invoice().iter().all(|(_, line)| line.liability.is_some())
-        && found.lines_on_account().is_empty();
-    if !is_invoiced || found.billing.invoices.iter().any(|one| one.is_imported) {
+pub(super) fn is_that_of_the_invoices(view: &View<'_>, reservation: &Reservation, figures: &Dated) -> bool {
+    let is_invoiced = reservation.lines_to_invoice().iter().all(|(_, line)| line.liability.is_some())
+        && reservation.lines_on_account().is_empty();
+    if !is_invoiced || reservation.billing.invoices.iter().any(|one| one.is_imported) {
         return true;
     }
     let mut rest = BTreeMap::<Percent, i64>::new();
@@ -24,13 +24,13 @@ pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figu
             *sum = sum.wrapping_add(amount);
         }
     };
-    for invoice in found.valid_invoices().filter_map(|one| view.get(&INVOICES, &one.invoice.id)) {
+    for invoice in reservation.valid_invoices().filter_map(|one| view.get(&INVOICES, &one.invoice.id)) {
         invoice.content.vat.iter().for_each(|vat| add(vat.rate, vat.amount - vat.difference));
     }
     // A company's invoice sums up many reservations, and a line of 0 is on no invoice.
-    let of_companies = found.valid_company_invoices().flat_map(|one| &one.lines);
-    let of_companies = of_companies.filter_map(|number| found.folio.line(*number));
-    let free = found.folio.lines.iter().filter(|line| line.amount == 0);
+    let of_companies = reservation.valid_company_invoices().flat_map(|one| &one.lines);
+    let of_companies = of_companies.filter_map(|number| reservation.folio.line(*number));
+    let free = reservation.folio.lines.iter().filter(|line| line.amount == 0);
     for tax in of_companies.chain(free).flat_map(|line| &line.taxes).filter(|tax| tax.kind == TaxKind::Vat) {
         add(tax.rate, tax.amount);
     }
@@ -45,9 +45,9 @@ pub(super) fn is_that_of_the_invoices(view: &View<'_>, found: &Reservation, figu
 }
 
 /// The rounding of each document that this server has issued to a guest of the reservation. That of a credit note is the opposite.
-pub(super) fn roundings(view: &View<'_>, found: &Reservation) -> Vec<(InvoiceId, i64)> {
+pub(super) fn roundings(view: &View<'_>, reservation: &Reservation) -> Vec<(InvoiceId, i64)> {
     let documents =
-        found.billing.invoices.iter().filter(|one| !one.is_imported).flat_map(|one| one.documents());
+        reservation.billing.invoices.iter().filter(|one| !one.is_imported).flat_map(|one| one.documents());
     let contents = documents.filter_map(|document| view.get(&INVOICES, &document.id)).map(|one| one.content);
     contents
         .map(|content| {

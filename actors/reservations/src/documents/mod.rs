@@ -9,7 +9,7 @@ pub(crate) mod rooms;
 
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
-    Awaited, BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Reservation, State,
+    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Reservation, State,
 };
 use domain::{Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
@@ -184,7 +184,7 @@ pub(crate) fn data_for(
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
             "language": language_name(locale, &details.language),
             "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default(),
-            "awaits": reservation.awaited().map_or("", Awaited::as_str), "children": ages.join(", "),
+            "awaits": reservation.awaited().map_or("", <&str>::from), "children": ages.join(", "),
             "promo_code": quote.promo_code.as_deref().unwrap_or_default(),
             "option_until": reservation.open_option().map(|date| date.to_string()).unwrap_or_default(),
         },

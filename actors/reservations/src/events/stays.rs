@@ -95,18 +95,21 @@ fn schedule(turn: &mut Turn<'_>, of: &Reservation, date: Date) -> bool {
 
 /// Publishes the stays that still move on this date. The reservation does not change.
 pub(crate) fn announce_moves(turn: &mut Turn<'_>, id: ReservationId, date: Date) {
-    let Some(found) = turn.get(&RESERVATIONS, &id) else { return };
+    let Some(reservation) = turn.get(&RESERVATIONS, &id) else { return };
     // The hotel may have moved the end of its day.
-    if schedule(turn, &found, date) {
+    if schedule(turn, &reservation, date) {
         return;
     }
-    let now = clock::now(turn, found.hotel);
-    let moving = found.all_stays().filter(|stay| moving_days(*stay).contains(&date));
+    let now = clock::now(turn, reservation.hotel);
+    let moving = reservation.all_stays().filter(|stay| moving_days(*stay).contains(&date));
     let changes: Vec<_> = moving
-        .map(|stay| Change { kind: EventType::StayUpdated, object: object(turn, &found, stay, true, now) })
+        .map(|stay| Change {
+            kind: EventType::StayUpdated,
+            object: object(turn, &reservation, stay, true, now),
+        })
         .collect();
     if !changes.is_empty() {
-        events::publish(turn, found.hotel, now, changes);
+        events::publish(turn, reservation.hotel, now, changes);
     }
 }
 

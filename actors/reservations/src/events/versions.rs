@@ -101,15 +101,15 @@ fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
 }
 
 /// Whether [`INVOICES_BY_CHANGE`] and [`OPEN_INVOICES`] reflect the latest change to a reservation's invoices.
-pub(crate) fn invoices_are_listed(view: &View<'_>, found: &Reservation) -> bool {
-    let open = open_amounts(found);
+pub(crate) fn invoices_are_listed(view: &View<'_>, reservation: &Reservation) -> bool {
+    let open = open_amounts(reservation);
     let has_documents = |invoiced: &Invoiced| {
         let mut stored = invoiced.documents().filter_map(|document| view.get(&INVOICES, &document.id));
         stored.all(|one| {
-            view.has(&INVOICES_BY_CHANGE, &(found.hotel, invoiced.updated_at, one.content.sequence))
-                && view.has(&OPEN_INVOICES, &(found.hotel, one.content.sequence))
+            view.has(&INVOICES_BY_CHANGE, &(reservation.hotel, invoiced.updated_at, one.content.sequence))
+                && view.has(&OPEN_INVOICES, &(reservation.hotel, one.content.sequence))
                     == open.get(&one.content.id).is_some_and(|amount| *amount > 0)
         })
     };
-    !found.was_confirmed() || found.billing.invoices.iter().all(has_documents)
+    !reservation.was_confirmed() || reservation.billing.invoices.iter().all(has_documents)
 }

@@ -41,13 +41,14 @@ fn report(turn: &mut Turn<'_>, request: ReportFeed) {
         None => feed.nights.read_at = None,
     }
     let opened = before.without(&feed.nights.closed);
-    let is_of_portal =
-        |((.., id, _), _): &&Row| find(turn, *id).is_some_and(|found| feed.is_source(&found.origin.source));
+    let is_of_portal = |((.., id, _), _): &&Row| {
+        find(turn, *id).is_some_and(|reservation| feed.is_source(&reservation.origin.source))
+    };
     let stays = stays_around(turn, &room, &opened.within(horizon(at.today)));
     let dropped = opened.intersection(&stays.iter().filter(is_of_portal).map(segments::nights).collect());
     feed.nights.dropped = feed.nights.dropped.union(&dropped);
     chart_changes::put_feed(turn, &room, &feed);
-    follow(turn, &room, &feed.nights.closed.without(&before).union(&opened), at.today);
+    recount_and_reassign(turn, &room, &feed.nights.closed.without(&before).union(&opened), at.today);
 }
 
 #[group::handler]
@@ -60,7 +61,7 @@ fn forget(turn: &mut Turn<'_>, request: &ForgetFeed) {
     turn.remove(&FEEDS, &(hotel, id));
     room.feeds.retain(|other| *other != id);
     chart_changes::put_room(turn, &room);
-    follow(turn, &room, &feed.nights.closed, at.today);
+    recount_and_reassign(turn, &room, &feed.nights.closed, at.today);
 }
 
 fn moment(turn: &Turn<'_>, hotel: HotelId) -> Option<Moment> {
@@ -98,7 +99,7 @@ fn stays_around(turn: &Turn<'_>, room: &Room, nights: &NightSet) -> Vec<Row> {
 }
 
 /// Recounts closures and reassigns rooms after the `changed` nights were closed or reopened.
-fn follow(turn: &mut Turn<'_>, room: &Room, changed: &NightSet, today: Date) {
+fn recount_and_reassign(turn: &mut Turn<'_>, room: &Room, changed: &NightSet, today: Date) {
     if !changed.is_empty() {
         closures::recount(turn, room.hotel, room.id, Some(changed));
         assignment::fill_all(turn, room.hotel, room.room_type, today);

@@ -77,7 +77,7 @@ fn stays_on(view: &View<'_>, room: &Room, nights: &NightSet) -> Vec<Row> {
 }
 
 fn is_of_portal(view: &View<'_>, feed: &FeedState, ((.., id, _), _): &Row) -> bool {
-    view.get(&RESERVATIONS, id).is_some_and(|found| feed.is_source(&found.origin.source))
+    view.get(&RESERVATIONS, id).is_some_and(|reservation| feed.is_source(&reservation.origin.source))
 }
 
 /// Whether a room type with `rooms` rooms is sold out. A portal sells a specific room, so the overbooking

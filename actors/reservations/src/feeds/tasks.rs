@@ -95,15 +95,15 @@ fn has_twin(view: &View<'_>, feed: &FeedState, row: &Row) -> bool {
         return false;
     };
     let is_twin = |((.., id, _), other): &Row| {
-        let Some(found) = view.get(&RESERVATIONS, id) else { return false };
+        let Some(reservation) = view.get(&RESERVATIONS, id) else { return false };
         let closes = |feed: &FeedState| {
-            feed.is_source(&found.origin.source) && feed.nights.closed.contains(other.from)
+            feed.is_source(&reservation.origin.source) && feed.nights.closed.contains(other.from)
         };
         let room = || view.get(&ROOMS, &(own.hotel, other.room?));
-        (feed.is_source(&found.origin.source) && !found.origin.source.is_provisional())
+        (feed.is_source(&reservation.origin.source) && !reservation.origin.source.is_provisional())
             && [segment.status, other.status].contains(&StayStatus::Expected)
             && (own.booker.guest.name == own.origin.source.name()
-                || lower_case(&own.booker.guest.name) == lower_case(&found.booker.guest.name))
+                || lower_case(&own.booker.guest.name) == lower_case(&reservation.booker.guest.name))
             && !room().is_some_and(|room| closures::feeds_in_view(view, &room).iter().any(closes))
     };
     let rows = segments::in_view(view, *room_type, segment.from, *until);

@@ -6,7 +6,7 @@ pub(crate) mod discounts;
 mod dispute;
 mod extras;
 mod fees;
-mod follow;
+mod fit_discounts;
 mod moves;
 pub(crate) mod nights;
 pub(crate) mod payment;
@@ -166,7 +166,7 @@ impl Posting {
     pub fn reverse_posted(self, reservation: &mut Reservation, number: u32) {
         let since = reservation.folio.lines.len();
         self.reverse(&mut reservation.folio, |own, _| own == number);
-        self.follow_charges(reservation, since);
+        self.fit_discounts(reservation, since);
     }
 
     /// Posts money that was paid in a former system.
@@ -196,7 +196,7 @@ impl Posting {
     /// `since` lines.
     pub fn finish_retaxing(self, reservation: &mut Reservation, since: usize) {
         self.extras(reservation);
-        self.follow_charges(reservation, since);
+        self.fit_discounts(reservation, since);
     }
 
     /// Gives a reservation the new stay, and its folio the difference.
@@ -236,9 +236,11 @@ impl Posting {
         let has_other_guests = |stay: &&Stay| guests.get(&stay.number) != Some(&stay.guests());
         let recounted: Vec<_> =
             reservation.stays.iter().filter(has_other_guests).map(|stay| stay.number).collect();
-        self.follow_change(reservation, since, |line| line.is_for(&recounted) && !past.contains(&line.date));
+        self.fit_discounts_to_change(reservation, since, |line| {
+            line.is_for(&recounted) && !past.contains(&line.date)
+        });
         self.fee(reservation, change.fee_kind(), change.penalty, since);
-        self.follow_portal(reservation);
+        self.fit_transfer_to_portal(reservation);
     }
 
     /// The stay does not take place: a fee replaces its nights and extras. The discounts on these lapse.
@@ -248,9 +250,9 @@ impl Posting {
         self.reverse(&mut reservation.folio, |_, line| {
             line.item.is_of_stay() || (is_day_cancelled && line.is_day_price())
         });
-        self.follow_charges(reservation, since);
+        self.fit_discounts(reservation, since);
         self.fee(reservation, kind, fee, since);
-        self.follow_portal(reservation);
+        self.fit_transfer_to_portal(reservation);
     }
 
     /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
@@ -264,9 +266,9 @@ impl Posting {
             line.item.is_of_night() && departures.get(&line.stay).is_some_and(|from| line.date >= *from)
         });
         self.extras(reservation);
-        self.follow_charges(reservation, since);
+        self.fit_discounts(reservation, since);
         self.fee(reservation, kind, fee, since);
-        self.follow_portal(reservation);
+        self.fit_transfer_to_portal(reservation);
     }
 
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
@@ -324,7 +326,7 @@ impl Posting {
         let settled = reservation.folio.lines.get(length as usize..settlement.lines_after as usize);
         let replaced = settled.unwrap_or_default().iter().filter(|line| line.replaces.is_some());
         let former: Vec<_> = replaced.filter_map(|line| line.reverses).collect();
-        self.follow_restored_charges(reservation, since, &former);
-        self.follow_portal(reservation);
+        self.fit_restored_discounts(reservation, since, &former);
+        self.fit_transfer_to_portal(reservation);
     }
 }

@@ -34,7 +34,7 @@ impl Posting {
         let before = reservation.totals_by_payer();
         let since = reservation.folio.lines.len();
         reservation.folio.lines.extend(new);
-        self.follow_charges(reservation, since);
+        self.fit_discounts(reservation, since);
         // Moving a line needs no right to refund.
         self.withhold_overpayment(reservation, &before);
     }

@@ -11,7 +11,7 @@ use super::Posting;
 
 impl Posting {
     /// Raises or lowers the transfer to the portal, after a change of the charges or of the amount that it collects.
-    pub fn follow_portal(self, reservation: &mut Reservation) {
+    pub fn fit_transfer_to_portal(self, reservation: &mut Reservation) {
         for (payer, amount) in reservation.missing_transfers() {
             self.append_money(&mut reservation.folio, FolioItem::Collected, amount, payer);
         }

@@ -123,7 +123,7 @@ fn moved_away(payment: &ReceivedPayment, sums: RefundSums, paid_out: &[PaidOut])
 /// Keeps the amounts that wait for staff within the balances, before a reservation is saved.
 ///
 /// For example, a refund of 107 has failed, and the guest then dines for 150. The credit is used up, so the refund is not owed any more.
-pub(crate) fn follow_balances(turn: &mut Turn<'_>, reservation: &mut Reservation) {
+pub(crate) fn drop_used_up_refunds(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     let waits = |payment: &ReceivedPayment| payment.unexplained > 0 || payment.refunds.failed > 0;
     if reservation.folio.left_to_staff == 0 && !reservation.accepted_payments().any(waits) {
         return;

@@ -1,7 +1,7 @@
 //! Passes a part of a night or an extra to another payer. The charge stays one line, so whatever counts nights is unaffected.
 //!
 //! For example, a company takes over 80 of a night of 107 with 7 of VAT. The guest gets a line of −80 with −5.23 of VAT, and the company
-//! the opposite. The negative line reduces the night and [follows](super::follow) it as a discount does, so discounts have only the other 27.
+//! the opposite. The negative line reduces the night and [follows](super::fit_discounts) it as a discount does, so discounts have only the other 27.
 
 use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, Reduction, Reservation};
 

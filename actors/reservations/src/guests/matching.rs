@@ -77,11 +77,14 @@ fn has_other_reservation(turn: &Turn<'_>, guest: GuestId, own: ReservationId) ->
 /// Whether a reservation and its named rooms are linked to records exactly when they should be: from
 /// confirmation until it is erased or discarded. Before confirmation, staff may have chosen the booker's
 /// record.
-pub(super) fn has_its_links(found: &Reservation) -> bool {
-    let is_picked = !found.was_confirmed() && found.booker.erased_at.is_none();
-    let is_linked = found.was_confirmed() && found.booker.erased_at.is_none() && !found.origin.is_discarded;
-    (is_picked || found.booker.guest_id.is_some() == (is_linked && has_guest(found)))
-        && all_stays(found).all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
+pub(super) fn has_its_links(reservation: &Reservation) -> bool {
+    let is_picked = !reservation.was_confirmed() && reservation.booker.erased_at.is_none();
+    let is_linked = reservation.was_confirmed()
+        && reservation.booker.erased_at.is_none()
+        && !reservation.origin.is_discarded;
+    (is_picked || reservation.booker.guest_id.is_some() == (is_linked && has_guest(reservation)))
+        && all_stays(reservation)
+            .all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
 }
 
 /// Whether a reservation names a real guest. A stay created from a closure has only the portal's name, and an

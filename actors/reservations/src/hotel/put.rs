@@ -162,7 +162,7 @@ fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted),
     if let Some(row) = &found {
         super::mailed_texts::audit(turn, &row.hotel, &hotel);
         crate::frame::settings_log::audit_settings(turn, &row.hotel, &hotel);
-        crate::books::restart::follow_hotel(turn, &row.hotel, &hotel);
+        crate::books::restart::before_hotel_changes(turn, &row.hotel, &hotel);
     }
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
         keep_oversold_nights(turn, &hotel, room_type);

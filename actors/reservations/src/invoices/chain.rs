@@ -67,7 +67,7 @@ pub(super) fn after(mut last: LastInvoice, invoice: &Invoice, series: u32) -> La
 }
 
 /// Whether a document comes next in the chain and in its series.
-pub(super) fn follows(content: &InvoiceContent, last: &LastInvoice) -> bool {
+pub(super) fn is_next_after(content: &InvoiceContent, last: &LastInvoice) -> bool {
     content.sequence == last.sequence + 1
         && content.previous_hash == last.hash
         && last_number(&mut { *last }, content).is_none_or(|number| content.position.follows(number.position))

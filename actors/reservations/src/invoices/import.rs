@@ -38,7 +38,8 @@ fn import_invoices(turn: &mut Turn<'_>, request: ImportInvoices) -> Result<(), R
             return refuse(InvalidField::InvoiceChanged);
         }
         let is_of_hotel = content.hotel == hotel && content.id.slot() == hotel.slot();
-        if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::follows(content, &last) {
+        if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::is_next_after(content, &last)
+        {
             return refuse(InvalidField::InvoiceOutOfOrder);
         }
         if let Some(id) = content.subject.reservation() {

@@ -39,7 +39,7 @@ pub(crate) fn insert(
         // From now on, it is indexed through its entry.
         turn.remove(&INVOICES_BY_CHANGE, &(hotel.id, content.issued_at, content.sequence));
     }
-    settlements::follow(turn, &entry);
+    settlements::record_entry(turn, &entry);
     let allocations = std::mem::take(&mut entry.allocations);
     entry.cancelled_by = None;
     if let Some(cancelled) = entry.cancels {
@@ -60,7 +60,7 @@ pub(crate) fn insert(
         Some(invoice) => take_charges(turn, ledger, company, invoice, folio_lines)?,
         None => match &entry.item {
             AccountItem::Settlement { bookings } => {
-                let is_known = |id| find(turn, id).is_some_and(|found| found.hotel == hotel.id);
+                let is_known = |id| find(turn, id).is_some_and(|reservation| reservation.hotel == hotel.id);
                 if !bookings.iter().all(|item| is_known(item.reservation)) {
                     return Err(RecordOutOfOrder);
                 }

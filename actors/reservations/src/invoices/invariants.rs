@@ -6,7 +6,7 @@ use contracts::reservations::{FolioItem, InvoicedBy, Payer, Reservation};
 use domain::{HotelId, ReservationId};
 use group::View;
 
-use super::chain::{after, follows, letterhead_hash};
+use super::chain::{after, is_next_after, letterhead_hash};
 use super::issued::is_unchanged;
 use crate::invoices::trees::{
     INVOICE_SEQUENCE, LAST_INVOICE, LETTERHEADS, LastInvoice, OUTDATED_INVOICES, STAYS_IN_DOUBT,
@@ -36,7 +36,7 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         }
         let last = ends.get(&hotel).copied().unwrap_or_default();
         ends.insert(hotel, after(last, &invoice, 0));
-        if !follows(content, &last) {
+        if !is_next_after(content, &last) {
             violations.push(format!("{hotel}: invoice {} does not follow the one before it", content.number));
         }
     }
@@ -99,37 +99,40 @@ pub(crate) fn listed_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
 /// Unless another system invoices it, as while invoices are off, a guest's charges are on an invoice, or the reservation is `due` one
 /// or `listed` for staff. Those of a company are listed on its account.
 pub(crate) fn revenue_is_invoiced_or_listed(
-    found: &Reservation,
+    reservation: &Reservation,
     due: &BTreeSet<ReservationId>,
     listed: &BTreeSet<ReservationId>,
 ) -> Option<String> {
-    let is_exempt = found.origin.is_discarded || found.billing.invoiced_by == InvoicedBy::OtherSystem;
-    let is_known =
-        listed.contains(&found.id) || (due.contains(&found.id) && found.next_invoice_day().is_some());
-    let is_uninvoiced = !found.uninvoiced_revenue().is_empty();
+    let is_exempt =
+        reservation.origin.is_discarded || reservation.billing.invoiced_by == InvoicedBy::OtherSystem;
+    let is_known = listed.contains(&reservation.id)
+        || (due.contains(&reservation.id) && reservation.next_invoice_day().is_some());
+    let is_uninvoiced = !reservation.uninvoiced_revenue().is_empty();
     (is_uninvoiced && !is_exempt && !is_known)
-        .then(|| format!("{}: its charges are neither invoiced nor listed", found.id))
+        .then(|| format!("{}: its charges are neither invoiced nor listed", reservation.id))
 }
 
 /// A reservation that needs an automatic document is in `due`, and a payer's valid invoices exceed their
 /// charges only if the night audit has a task for it.
 pub(crate) fn missing_documents_are_listed(
-    found: &Reservation,
+    reservation: &Reservation,
     due: &BTreeSet<ReservationId>,
 ) -> Option<String> {
     let sum = |lines: &[u32]| -> i64 {
-        lines.iter().filter_map(|number| found.folio.line(*number)).map(|line| line.amount).sum()
+        lines.iter().filter_map(|number| reservation.folio.line(*number)).map(|line| line.amount).sum()
     };
-    let of_guests = found.valid_invoices().map(|one| (found.payer_of_invoice(one), sum(&one.lines)));
+    let of_guests =
+        reservation.valid_invoices().map(|one| (reservation.payer_of_invoice(one), sum(&one.lines)));
     let of_companies =
-        found.valid_company_invoices().map(|one| (Payer::Company(one.company), sum(&one.lines)));
+        reservation.valid_company_invoices().map(|one| (Payer::Company(one.company), sum(&one.lines)));
     let mut invoiced = BTreeMap::<Payer, i64>::new();
     for (payer, total) in of_guests.chain(of_companies) {
         *invoiced.entry(payer).or_default() += total;
     }
-    let exceeds =
-        invoiced.into_iter().any(|(payer, total)| total > found.folio.sum_of(payer, FolioItem::is_charge));
-    let is_wrong = (exceeds && !found.has_outdated_invoice() && !found.origin.is_discarded)
-        || (found.next_invoice_day().is_some() && !due.contains(&found.id));
-    is_wrong.then(|| format!("{}: a missing invoice or credit note is not listed", found.id))
+    let exceeds = invoiced
+        .into_iter()
+        .any(|(payer, total)| total > reservation.folio.sum_of(payer, FolioItem::is_charge));
+    let is_wrong = (exceeds && !reservation.has_outdated_invoice() && !reservation.origin.is_discarded)
+        || (reservation.next_invoice_day().is_some() && !due.contains(&reservation.id));
+    is_wrong.then(|| format!("{}: a missing invoice or credit note is not listed", reservation.id))
 }

@@ -36,7 +36,7 @@ pub(super) fn of_charges(reservation: &Reservation, charges: &[&FolioLine]) -> D
             draft.add_charge(&part, &whole, charge.item == FolioItem::TaxWaiver, &mut excess);
         }
     }
-    draft.follow_gross(excess);
+    draft.derive_net_from_gross(excess);
     draft.lines.retain(|line| line.net != 0);
     // A change can leave a rounding difference of VAT as the only charge at its rate.
     for vat in draft.vat.iter().filter(|vat| vat.amount != 0) {
@@ -100,7 +100,7 @@ impl Draft {
 
     /// Derives each line's net amount from its own gross amount. Otherwise the rounding of many small charges
     /// would all end up on the largest line.
-    fn follow_gross(&mut self, excess: Excess) {
+    fn derive_net_from_gross(&mut self, excess: Excess) {
         for (index, excess) in excess {
             let line = &mut self.lines[index];
             let whole = Percent::WHOLE + line.rate.map_or(0, Percent::millionths);

@@ -312,9 +312,9 @@ fn date(name: &str, namespace: &str, date: Date) -> String {
 
 /// Minor units as a decimal number, without the third decimal, which is 0 in amounts that can be charged.
 fn amount(minor: i64, currency: Currency) -> String {
-    let digits = spreadsheets::minor_digits(currency);
+    let digits = render::minor_digits(currency.code()).unwrap_or(2);
     let (minor, digits) = if digits == 3 { (minor / 10, 2) } else { (minor, digits) };
-    spreadsheets::report::decimal(minor, digits)
+    render::decimal(minor, digits)
 }
 
 /// An element with other elements; nothing if there are none.

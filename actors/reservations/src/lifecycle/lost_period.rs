@@ -182,7 +182,7 @@ fn require_staff(turn: &Turn<'_>, hotel: HotelId, lacks_data: bool) -> Result<()
 fn close_for(turn: &mut Turn<'_>, hotel: &Hotel) {
     if losses::close(turn, hotel.id) && turn.has(&BOOKS, &hotel.id) {
         let mut books = Books::current(turn, hotel.id);
-        books.follow_clock(turn, hotel);
+        books.open_business_date(turn, hotel);
         books.store(turn);
     }
 }

@@ -235,7 +235,7 @@ impl Booking {
 fn dispute_data(locale: Locale, state: contracts::payments::DisputeState, zone: &str) -> serde_json::Value {
     let respond_by = state.respond_by.map(|at| guest_texts::instant(locale, at.millis(), zone));
     json!({
-        "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.as_str(),
+        "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.into_str(),
         "is_inquiry": state.is_inquiry, "respond_by": respond_by.unwrap_or_default(),
     })
 }

@@ -62,14 +62,14 @@ pub(crate) struct UninvoicedRow {
     pub test_bank: Option<BankMode>,
 }
 
-fn uninvoiced(found: &Reservation) -> Vec<((CompanyId, Date, ReservationId), UninvoicedRow)> {
+fn uninvoiced(reservation: &Reservation) -> Vec<((CompanyId, Date, ReservationId), UninvoicedRow)> {
     let mut sums = BTreeMap::<CompanyId, (Date, Date, i64)>::new();
-    for (company, _, line) in found.lines_on_account() {
+    for (company, _, line) in reservation.lines_on_account() {
         let (first, last, amount) = *sums.entry(company).or_insert((line.date, line.date, 0));
         sums.insert(company, (first.min(line.date), last.max(line.date), amount + line.amount));
     }
-    let Reservation { id, currency, .. } = *found;
-    let test_bank = found.origin.test_bank;
+    let Reservation { id, currency, .. } = *reservation;
+    let test_bank = reservation.origin.test_bank;
     let entry = |(company, (first, last, amount))| {
         ((company, first, id), UninvoicedRow { last, amount, currency, test_bank })
     };

@@ -38,10 +38,10 @@ fn list(view: &View<'_>, caller: &Principal, request: &ListDoorAccess) -> Result
     }
     let mut stays = Vec::new();
     for (id, numbers) in by_reservation {
-        let Some(found) = view.get(&RESERVATIONS, &id) else { continue };
-        let listed = found.all_stays().filter(|(stay, _)| numbers.contains(&stay.number));
+        let Some(reservation) = view.get(&RESERVATIONS, &id) else { continue };
+        let listed = reservation.all_stays().filter(|(stay, _)| numbers.contains(&stay.number));
         let find_room = |room| view.get(&ROOMS, &(hotel.id, room));
-        stays.extend(listed.map(|stay| local.progress(&found, stay, true, find_room)));
+        stays.extend(listed.map(|stay| local.progress(&reservation, stay, true, find_room)));
     }
     Ok(stays)
 }

@@ -24,23 +24,23 @@ fn list(view: &View<'_>, caller: &Principal, request: &ListHeadCounts) -> Result
     ids.sort_unstable();
     let mut counts = Vec::new();
     for own in ids.chunk_by(|one, next| one.0 == next.0) {
-        let Some(found) = view.get(&RESERVATIONS, &own[0].0) else { continue };
+        let Some(reservation) = view.get(&RESERVATIONS, &own[0].0) else { continue };
         let numbers: Vec<_> = own.iter().map(|(_, number)| *number).collect();
-        counts.extend(of_reservation(&hotel, &found, &numbers, night, reads_names));
+        counts.extend(of_reservation(&hotel, &reservation, &numbers, night, reads_names));
     }
     Ok(counts)
 }
 
 fn of_reservation(
     hotel: &Hotel,
-    found: &Reservation,
+    reservation: &Reservation,
     numbers: &[u16],
     date: Date,
     reads_names: bool,
 ) -> Vec<HeadCount> {
     let mut stays = Vec::new();
     let mut counts = Vec::new();
-    for (stay, status) in found.all_stays().filter(|(stay, _)| numbers.contains(&stay.number)) {
+    for (stay, status) in reservation.all_stays().filter(|(stay, _)| numbers.contains(&stay.number)) {
         let night = stay.night_around(date);
         let room_type = hotel.room_types.iter().find(|one| one.id == night.occupied_type());
         let infants = stay.guests() - persons(stay.guests(), &stay.children);
@@ -56,13 +56,13 @@ fn of_reservation(
             meal_plan: stay.meal_plan,
             extras: Vec::new(),
             occupant: reads_names.then(|| Occupant {
-                reservation: found.id,
+                reservation: reservation.id,
                 stay: stay.number,
                 status,
                 room_number: None,
-                guest_name: stay.guest_name.as_ref().unwrap_or(&found.booker.guest.name).clone(),
+                guest_name: stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name).clone(),
             }),
-            requests: found.booker.requests.clone().filter(|_| reads_names),
+            requests: reservation.booker.requests.clone().filter(|_| reads_names),
         });
     }
     // Extras are not marked as meals, so all nightly ones are listed. Parking on the kitchen's list does less
@@ -70,7 +70,7 @@ fn of_reservation(
     let is_chosen = |one: &&BookedExtra| {
         one.extra.per.is_nightly() && !one.is_compulsory() && (one.from..one.end()).contains(&date)
     };
-    for booked in found.extras.iter().filter(is_chosen) {
+    for booked in reservation.extras.iter().filter(is_chosen) {
         let name = &booked.extra.name;
         let mut left = booked.quantity;
         for (index, (stay, count)) in stays.iter().zip(&mut counts).enumerate() {

@@ -59,7 +59,7 @@ pub(crate) fn write(
         stay.room_on(stay.departure()).into_iter().for_each(|room| mark_dirty(turn, hotel, room));
     }
     changed.extend(old.into_iter().chain(new));
-    closures::follow(turn, hotel, &changed);
+    closures::recount_after_moves(turn, hotel, &changed);
     let today = today(turn, &after);
     fill_around(turn, hotel, &changed, today, Some(id));
     // Only now, so that a new stay changes the row of its room, and not also the rows without a room.
@@ -216,7 +216,7 @@ fn place_all(turn: &mut Turn<'_>, moves: &[(Row, Option<RoomId>)], saved: Option
         changed.push((reservation.hotel, [row, (row.0, Segment { room, ..row.1 })]));
     }
     for (hotel, rows) in changed {
-        closures::follow(turn, hotel, &rows);
+        closures::recount_after_moves(turn, hotel, &rows);
     }
 }
 
@@ -266,7 +266,8 @@ fn fill(
     waiting.retain(|((_, end, ..), segment)| segment.from >= from && *end <= until && *end > today);
     // Only a booking from another system can be the one for which a portal has closed a room.
     let is_external = |((.., id, _), _): &Row| {
-        turn.get(&RESERVATIONS, id).is_some_and(|found| found.origin.source.external_id().is_some())
+        turn.get(&RESERVATIONS, id)
+            .is_some_and(|reservation| reservation.origin.source.external_id().is_some())
     };
     let external: Vec<_> = waiting.iter().copied().filter(is_external).collect();
     if fill_closed(turn, hotel, &external, closures::is_same_booking, saved) {

@@ -86,24 +86,27 @@ fn options(view: &View<'_>, hotel: HotelId, nights: Nights) -> Vec<Row> {
 fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights) -> TapeChart {
     let types: BTreeMap<_, _> = rooms.iter().map(|status| (status.room.id, status.room.room_type)).collect();
     let bar = |((room_type, until, id, number), segment): Row| {
-        let mut found = view.get(&RESERVATIONS, &id)?;
-        let option_until = found.open_option();
-        let own_name =
-            found.stays.iter_mut().find(|stay| stay.number == number).and_then(|stay| stay.guest_name.take());
+        let mut reservation = view.get(&RESERVATIONS, &id)?;
+        let option_until = reservation.open_option();
+        let own_name = reservation
+            .stays
+            .iter_mut()
+            .find(|stay| stay.number == number)
+            .and_then(|stay| stay.guest_name.take());
         Some(Bar {
             reservation: id,
-            version: found.version,
+            version: reservation.version,
             stay: number,
             status: segment.status,
-            has_balance: option_until.is_none() && found.totals().due > 0,
-            guest_name: own_name.unwrap_or(found.booker.guest.name),
+            has_balance: option_until.is_none() && reservation.totals().due > 0,
+            guest_name: own_name.unwrap_or(reservation.booker.guest.name),
             room_type,
             // The room of a past stay may have been removed since, or have another type.
             room: segment.room.filter(|room| types.get(room) == Some(&room_type)),
             nights: Nights { from: segment.from, to: until.plus_days(-1) },
             is_locked: option_until.is_none() && segment.is_locked,
             option_until,
-            source: found.origin.source,
+            source: reservation.origin.source,
         })
     };
     let mut bars: Vec<_> = rows.into_iter().filter_map(bar).collect();

@@ -72,7 +72,7 @@ pub(crate) fn recount(turn: &mut Turn<'_>, hotel: HotelId, room: RoomId, nights:
 }
 
 /// Recounts closures after stays have entered or left the rooms of these rows.
-pub(super) fn follow(turn: &mut Turn<'_>, hotel: HotelId, rows: &[Row]) {
+pub(super) fn recount_after_moves(turn: &mut Turn<'_>, hotel: HotelId, rows: &[Row]) {
     for row in rows {
         if let Some(room) = row.1.room {
             recount(turn, hotel, room, Some(&NightSet::of(vec![segments::nights(row)])));
@@ -85,7 +85,8 @@ pub(super) type Claim = fn(&Turn<'_>, &Room, &Row) -> bool;
 
 /// Whether the closure is this same booking, which has also arrived through an import or a channel manager.
 pub(super) fn is_same_booking(turn: &Turn<'_>, room: &Room, row @ ((.., id, _), _): &Row) -> bool {
-    let closed = turn.get(&RESERVATIONS, id).map(|found| of_source(turn, room, &found.origin.source));
+    let closed =
+        turn.get(&RESERVATIONS, id).map(|reservation| of_source(turn, room, &reservation.origin.source));
     closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
 }
 

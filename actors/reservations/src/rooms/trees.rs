@@ -77,15 +77,18 @@ pub(crate) struct StayRow {
     pub last_day: Date,
 }
 
-fn stays(found: &Reservation) -> Vec<(StayKey, StayRow)> {
+fn stays(reservation: &Reservation) -> Vec<(StayKey, StayRow)> {
     let entry = |(stay, status): (&Stay, StayStatus)| {
         let check_in = stay.check_in();
-        let last_day = found.last_day_of(stay);
+        let last_day = reservation.last_day_of(stay);
         let date =
             if matches!(status, StayStatus::InHouse | StayStatus::Departed) { last_day } else { check_in };
-        ((found.hotel, status as u8, date, found.id, stay.number), StayRow { status, check_in, last_day })
+        (
+            (reservation.hotel, status as u8, date, reservation.id, stay.number),
+            StayRow { status, check_in, last_day },
+        )
     };
-    if found.was_confirmed() { found.all_stays().map(entry).collect() } else { Vec::new() }
+    if reservation.was_confirmed() { reservation.all_stays().map(entry).collect() } else { Vec::new() }
 }
 
 /// The room type, the first night's [rank](vacancies::rank), the day after the last night, and [`TakenNights::order`].

@@ -89,20 +89,20 @@ pub fn all(view: &View<'_>) -> Vec<String> {
 
 /// Once a reservation has ended, the night audit lists it for each guest's balance other than zero. A company's is an open item of its
 /// account.
-fn a_balance_after_a_stay_has_a_task(view: &View<'_>, found: &Reservation) -> Option<String> {
-    if matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn)
-        || found.origin.is_discarded
+fn a_balance_after_a_stay_has_a_task(view: &View<'_>, reservation: &Reservation) -> Option<String> {
+    if matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn)
+        || reservation.origin.is_discarded
     {
         return None;
     }
-    let key = (found.hotel, found.id);
+    let key = (reservation.hotel, reservation.id);
     let has_task = |(payer, balance): (Payer, i64)| match balance {
         _ if balance == 0 || payer.company().is_some() => true,
         1.. => view.has(&OPEN_BALANCES, &key),
         _ => view.has(&OWED_TO_GUESTS, &key),
     };
-    (!found.folio.balances().into_iter().all(has_task))
-        .then(|| format!("{}: its balance has no task", found.id))
+    (!reservation.folio.balances().into_iter().all(has_task))
+        .then(|| format!("{}: its balance has no task", reservation.id))
 }
 
 /// For each room type and each night from the hotel's current date onwards, the rooms taken do not exceed the
@@ -181,9 +181,10 @@ fn counters_match_the_holds(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     let mut sums = BTreeMap::<u128, i64>::new();
     for (id, counts) in view.all(&COUNTED_HOLDS) {
-        let found = view.get(&RESERVATIONS, &id);
-        let is_held =
-            found.is_some_and(|found| found.status() == Status::Held || found.changes.pending.is_some());
+        let reservation = view.get(&RESERVATIONS, &id);
+        let is_held = reservation.is_some_and(|reservation| {
+            reservation.status() == Status::Held || reservation.changes.pending.is_some()
+        });
         if !is_held && counts.iter().any(|count| !count.has_ended) {
             violations.push(format!("{id} counts as an unpaid hold, but holds no rooms"));
         }

@@ -23,7 +23,7 @@ pub(crate) const ALL: &[Migration] = &[
                 let before = reservation.totals_by_payer();
                 let posting = Posting::on(reservation.updated_at, last.date);
                 if !reservation.missing_transfers().is_empty() {
-                    posting.follow_portal(&mut reservation);
+                    posting.fit_transfer_to_portal(&mut reservation);
                     posting.withhold_overpayment(&mut reservation, &before);
                 }
             }

@@ -94,17 +94,18 @@ fn bookings(turn: &mut Turn<'_>, hotel: HotelId, day: i64, after: ReservationId)
         turn.scan_after(&BOOKING_LIST, &(hotel, BY_CHECK_IN), &(hotel, BY_CHECK_IN, day, after), ROWS_MAX);
     let next = rows.get(ROWS_MAX - 1).map(|((_, _, day, id), _)| Adoption::Bookings(*day, *id));
     for ((.., id), _) in rows {
-        let Some(found) = find(turn, id) else { continue };
-        if found.status() != Status::NoShow && invite_to_review::due_at(turn, &found) > clock.now {
-            invite_to_review::schedule(turn, &found);
+        let Some(reservation) = find(turn, id) else { continue };
+        if reservation.status() != Status::NoShow && invite_to_review::due_at(turn, &reservation) > clock.now
+        {
+            invite_to_review::schedule(turn, &reservation);
         }
-        collect::schedule(turn, &found, clock.now);
-        register::schedule(turn, &found);
-        crate::events::stays::schedule_moves(turn, None, &found);
-        if let Some(at) = found
+        collect::schedule(turn, &reservation, clock.now);
+        register::schedule(turn, &reservation);
+        crate::events::stays::schedule_moves(turn, None, &reservation);
+        if let Some(at) = reservation
             .refund_due_at()
-            .filter(|_| found.dates().check_in() <= today)
-            .or(found.billing.refund_due_at)
+            .filter(|_| reservation.dates().check_in() <= today)
+            .or(reservation.billing.refund_due_at)
         {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }

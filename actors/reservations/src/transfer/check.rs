@@ -123,54 +123,59 @@ pub(super) fn is_sale(sale: &contracts::reservations::Sale) -> bool {
 }
 
 /// Validates a reservation that has been [detached](super::detach).
-pub(super) fn is_reservation(found: &Reservation) -> bool {
-    let quotes = || found.parts.iter().map(|part| found.quote_of(part)).collect();
-    has_structure(found)
-        && has_texts(found)
-        && found.origin.portal.as_ref().is_none_or(|portal| portal.stays.len() <= STAYS_MAX)
-        && has_times(found)
-        && has_amounts(found)
-        && has_folio(found)
-        && has_payments(found)
+pub(super) fn is_reservation(reservation: &Reservation) -> bool {
+    let quotes = || reservation.parts.iter().map(|part| reservation.quote_of(part)).collect();
+    has_structure(reservation)
+        && has_texts(reservation)
+        && reservation.origin.portal.as_ref().is_none_or(|portal| portal.stays.len() <= STAYS_MAX)
+        && has_times(reservation)
+        && has_amounts(reservation)
+        && has_folio(reservation)
+        && has_payments(reservation)
         && Quote::of_parts(quotes()).is_ok()
-        && consistency::violated(found).is_none()
-        && (found.booker.erased_at.is_none() || is_erased(found.clone()))
+        && consistency::violated(reservation).is_none()
+        && (reservation.booker.erased_at.is_none() || is_erased(reservation.clone()))
 }
 
-fn is_erased(mut found: Reservation) -> bool {
-    let texts = found.texts();
-    found.erase_keeping(true);
-    found.texts() == texts
+fn is_erased(mut reservation: Reservation) -> bool {
+    let texts = reservation.texts();
+    reservation.erase_keeping(true);
+    reservation.texts() == texts
 }
 
-fn has_structure(found: &Reservation) -> bool {
-    let stays = || found.stays.iter().chain(&found.cancelled_stays);
-    let dates = || found.stays.iter().flat_map(|stay| &stay.nights).map(|night| night.date);
+fn has_structure(reservation: &Reservation) -> bool {
+    let stays = || reservation.stays.iter().chain(&reservation.cancelled_stays);
+    let dates = || reservation.stays.iter().flat_map(|stay| &stay.nights).map(|night| night.date);
     let span = dates().min().zip(dates().max());
     let mut numbers = BTreeSet::new();
     let mut parts = BTreeSet::new();
-    let has_state = match found.state {
-        State::Held { .. } => found.terms.option_until.is_some() && !found.was_confirmed(),
-        State::Confirmed => found.was_confirmed(),
-        State::Cancelled { .. } if found.was_confirmed() => true,
+    let has_state = match reservation.state {
+        State::Held { .. } => reservation.terms.option_until.is_some() && !reservation.was_confirmed(),
+        State::Confirmed => reservation.was_confirmed(),
+        State::Cancelled { .. } if reservation.was_confirmed() => true,
         // A hold that was paid too late.
         State::Cancelled { .. } | State::Expired => {
-            !found.was_confirmed() && !found.billing.payments.is_empty() && found.folio.lines.is_empty()
+            !reservation.was_confirmed()
+                && !reservation.billing.payments.is_empty()
+                && reservation.folio.lines.is_empty()
         }
     };
     has_state
         && stays().count() <= STAYS_MAX
-        && stays().all(|stay| numbers.insert(stay.number) && is_stay(stay, found.folio.lines.len()))
+        && stays().all(|stay| numbers.insert(stay.number) && is_stay(stay, reservation.folio.lines.len()))
         && span.is_some_and(|(first, last)| StayDates::new(first, last.plus_days(1)).is_ok())
-        && span.is_some_and(|(first, last)| !found.terms.is_day_use || first == last)
-        && found.parts.len() <= PARTS_MAX
-        && found.parts.iter().all(|part| parts.insert(part.number) && found.stays_of(part).next().is_some())
-        && found.parts.iter().all(has_terms)
-        && found.stays.iter().all(|stay| parts.contains(&stay.part_number))
-        && found.extras.len() <= STAYS_MAX
-        && found.extras.iter().all(is_extra)
-        && found.correspondence.link <= COUNT_MAX
-        && is_percent(found.billing.commission)
+        && span.is_some_and(|(first, last)| !reservation.terms.is_day_use || first == last)
+        && reservation.parts.len() <= PARTS_MAX
+        && reservation
+            .parts
+            .iter()
+            .all(|part| parts.insert(part.number) && reservation.stays_of(part).next().is_some())
+        && reservation.parts.iter().all(has_terms)
+        && reservation.stays.iter().all(|stay| parts.contains(&stay.part_number))
+        && reservation.extras.len() <= STAYS_MAX
+        && reservation.extras.iter().all(is_extra)
+        && reservation.correspondence.link <= COUNT_MAX
+        && is_percent(reservation.billing.commission)
 }
 
 /// `lines` is the length of the folio.
@@ -238,68 +243,75 @@ fn is_extra(booked: &BookedExtra) -> bool {
         && (1..=StayDates::NIGHTS_MAX).contains(&i32::from(booked.charges))
 }
 
-fn has_texts(found: &Reservation) -> bool {
-    let (channel, id) = found.origin.source.external_id().unwrap_or_default();
-    let account = found.transfer_account().into_iter();
+fn has_texts(reservation: &Reservation) -> bool {
+    let (channel, id) = reservation.origin.source.external_id().unwrap_or_default();
+    let account = reservation.transfer_account().into_iter();
     let of_account = account.flat_map(|account| account.bic.iter().chain([&account.holder, &account.iban]));
-    let authors = found.timeline.iter().filter_map(|entry| entry.by.as_ref());
-    let former = found.booker.former_emails.iter().flatten();
-    let mut lines = former.chain(&found.booker.reference).chain(of_account).chain(authors);
-    is_contact(&found.booker.guest)
-        && [found.origin.source.name(), channel, id].into_iter().all(is_line)
+    let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
+    let former = reservation.booker.former_emails.iter().flatten();
+    let mut lines = former.chain(&reservation.booker.reference).chain(of_account).chain(authors);
+    is_contact(&reservation.booker.guest)
+        && [reservation.origin.source.name(), channel, id].into_iter().all(is_line)
         && lines.all(|text| is_line(text))
-        && found.booker.former_emails.len() <= usize::from(u8::MAX)
-        && found.booker.details.check().is_ok()
-        && found.booker.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
-        && found.booker.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
-        && found.correspondence.keys_sent_at.is_none_or(is_time)
-        && found.correspondence.messages.len() <= MESSAGES_MAX
-        && found.correspondence.messages.iter().all(|one| {
+        && reservation.booker.former_emails.len() <= usize::from(u8::MAX)
+        && reservation.booker.details.check().is_ok()
+        && reservation
+            .booker
+            .details
+            .arrival
+            .is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
+        && reservation.booker.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
+        && reservation.correspondence.keys_sent_at.is_none_or(is_time)
+        && reservation.correspondence.messages.len() <= MESSAGES_MAX
+        && reservation.correspondence.messages.iter().all(|one| {
             send_message::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })
-        && found.correspondence.notes.len() <= 2 * NOTES_MAX
-        && found.correspondence.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
+        && reservation.correspondence.notes.len() <= 2 * NOTES_MAX
+        && reservation.correspondence.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
 }
 
-fn has_times(found: &Reservation) -> bool {
-    let requested_at = found.payment_request().map(|request| request.at);
-    let others = [found.booker.erased_at, found.hold_expires_at(), requested_at].into_iter().flatten();
-    let due_on = found.terms.deposit.as_ref().map(|deposit| deposit.due_on);
-    found.timeline.len() <= LINES_MAX
-        && found.timeline.iter().map(|entry| entry.at).chain(others).all(is_time)
-        && found.terms.option_until.into_iter().chain(due_on).all(is_date)
+fn has_times(reservation: &Reservation) -> bool {
+    let requested_at = reservation.payment_request().map(|request| request.at);
+    let others =
+        [reservation.booker.erased_at, reservation.hold_expires_at(), requested_at].into_iter().flatten();
+    let due_on = reservation.terms.deposit.as_ref().map(|deposit| deposit.due_on);
+    reservation.timeline.len() <= LINES_MAX
+        && reservation.timeline.iter().map(|entry| entry.at).chain(others).all(is_time)
+        && reservation.terms.option_until.into_iter().chain(due_on).all(is_date)
 }
 
 /// Whether no sum of its amounts can overflow.
-fn has_amounts(found: &Reservation) -> bool {
-    let stays = || found.stays.iter().chain(&found.cancelled_stays);
-    let of_parts = found.parts.iter().flat_map(|part| part.taxes.iter().chain(&part.taxes_at_hotel));
-    let taxes = found.folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
+fn has_amounts(reservation: &Reservation) -> bool {
+    let stays = || reservation.stays.iter().chain(&reservation.cancelled_stays);
+    let of_parts = reservation.parts.iter().flat_map(|part| part.taxes.iter().chain(&part.taxes_at_hotel));
+    let taxes = reservation.folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
     let mut amounts: Vec<i64> = taxes.flat_map(|tax| [tax.amount, tax.base]).collect();
-    amounts.extend(found.folio.lines.iter().flat_map(|line| [line.amount, line.meals]));
-    for reduction in found.folio.lines.iter().flat_map(|line| &line.reduces) {
+    amounts.extend(reservation.folio.lines.iter().flat_map(|line| [line.amount, line.meals]));
+    for reduction in reservation.folio.lines.iter().flat_map(|line| &line.reduces) {
         amounts.extend([reduction.amount, reduction.persons]);
         amounts.extend(reduction.taxes.iter().flat_map(|(amount, base)| [*amount, *base]));
     }
     amounts.extend(stays().flat_map(|stay| &stay.nights).map(|night| night.price));
     amounts.extend(stays().map(|stay| stay.meal_amount));
-    amounts.extend(found.folio.withheld.iter().map(|(_, amount)| *amount));
-    amounts.extend(found.billing.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
-    amounts.extend(found.billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]));
-    amounts.push(found.folio.left_to_staff);
-    amounts.extend(found.changes.agreed_total);
-    amounts.extend(found.terms.agreed_prices.iter().flat_map(|price| [price.list_total, price.total]));
-    amounts.extend(found.payment_request().map(|request| request.amount));
-    if let State::Cancelled { refund, charges, .. } = found.state {
+    amounts.extend(reservation.folio.withheld.iter().map(|(_, amount)| *amount));
+    amounts.extend(reservation.billing.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
+    amounts.extend(
+        reservation.billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]),
+    );
+    amounts.push(reservation.folio.left_to_staff);
+    amounts.extend(reservation.changes.agreed_total);
+    amounts.extend(reservation.terms.agreed_prices.iter().flat_map(|price| [price.list_total, price.total]));
+    amounts.extend(reservation.payment_request().map(|request| request.amount));
+    if let State::Cancelled { refund, charges, .. } = reservation.state {
         amounts.push(refund);
         amounts.extend(charges.map(|charges| charges.collectable));
     }
-    if let Source::Channel { commission, .. } = found.origin.source {
+    if let Source::Channel { commission, .. } = reservation.origin.source {
         amounts.push(commission);
     }
-    if let Some(portal) = &found.origin.portal {
+    if let Some(portal) = &reservation.origin.portal {
         amounts.extend(portal.stays.iter().flat_map(|stay| &stay.gross).chain(&portal.cancellation_fee));
         amounts.extend([portal.money.stated, portal.money.collected, portal.money.commission]);
         amounts.extend(portal.money.card.into_iter().chain([portal.money.stated_paid]));
@@ -308,8 +320,8 @@ fn has_amounts(found: &Reservation) -> bool {
     amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
 }
 
-fn has_folio(found: &Reservation) -> bool {
-    let folio = &found.folio;
+fn has_folio(reservation: &Reservation) -> bool {
+    let folio = &reservation.folio;
     let mut invoiced_lines = BTreeSet::new();
     let is_invoice = |invoiced: &Invoiced| {
         invoiced.documents().all(|document| is_line(&document.number) && is_date(document.issued_on))
@@ -324,35 +336,36 @@ fn has_folio(found: &Reservation) -> bool {
         && folio.left_to_staff >= 0
         && folio.withheld.len() <= STAYS_MAX
         && folio.withheld.iter().all(|(_, amount)| *amount >= 0)
-        && found.billing.invoices.len() <= INVOICES_MAX
-        && (found.was_confirmed() || found.billing.invoices.is_empty())
-        && found.billing.invoices.iter().all(is_invoice)
-        && found.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
+        && reservation.billing.invoices.len() <= INVOICES_MAX
+        && (reservation.was_confirmed() || reservation.billing.invoices.is_empty())
+        && reservation.billing.invoices.iter().all(is_invoice)
+        && reservation.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
 }
 
 /// The reservation's invariants later compare the payments with their folio lines.
-fn has_payments(found: &Reservation) -> bool {
-    let ids: BTreeSet<_> = found.billing.payments.iter().map(|payment| payment.id).collect();
+fn has_payments(reservation: &Reservation) -> bool {
+    let ids: BTreeSet<_> = reservation.billing.payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
         FolioItem::Payment { payment: id }
         | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => ids.contains(&id),
         _ => true,
     };
-    let mut disputes = found.billing.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
-    ids.len() == found.billing.payments.len()
+    let mut disputes =
+        reservation.billing.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
+    ids.len() == reservation.billing.payments.len()
         && disputes.all(|one| {
             (1..=1_000 * AMOUNT_MAX).contains(&one.amount.amount) && one.respond_by.is_none_or(is_time)
         })
         && ids.len() <= PAYMENTS_MAX
-        && ids.iter().all(|id| id.slot() == found.id.slot())
-        && found.billing.paid_out.iter().all(|(id, _)| ids.contains(id))
-        && found
+        && ids.iter().all(|id| id.slot() == reservation.id.slot())
+        && reservation.billing.paid_out.iter().all(|(id, _)| ids.contains(id))
+        && reservation
             .billing
             .payments
             .iter()
-            .all(|one| super::payments::is_valid(one, &found.billing.paid_out_of(one.id)))
-        && found.folio.lines.iter().all(is_known)
+            .all(|one| super::payments::is_valid(one, &reservation.billing.paid_out_of(one.id)))
+        && reservation.folio.lines.iter().all(is_known)
 }
 
 fn is_folio_line(number: u32, line: &FolioLine) -> bool {

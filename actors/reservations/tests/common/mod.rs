@@ -386,3 +386,24 @@ pub fn taken(bench: &ReservationBench, room_type: RoomTypeId, night: Date) -> u3
     let nights = Nights { from: night, to: night };
     bench.call(&administrator(), GetCalendar { hotel: hotel().id, room_type, nights }).unwrap()[0].1.taken
 }
+
+/// Sends a command, whose preview must have the same result, and must keep nothing. The property tests call this.
+pub fn call_previewed<M>(
+    bench: &ReservationBench,
+    caller: &Principal,
+    command: M,
+) -> Result<M::Reply, Refusal>
+where
+    M: protocol::Variant<
+            Contract = contracts::reservations::Reservations,
+            Reply: PartialEq + std::fmt::Debug,
+        >,
+    M: Clone + Into<contracts::reservations::Command>,
+{
+    let before = bench.rows();
+    let preview = bench.preview(caller, command.clone());
+    assert!(bench.rows() == before, "the preview has written");
+    let result = bench.call(caller, command);
+    assert_eq!(preview, result);
+    result
+}

@@ -309,6 +309,15 @@ fn parts(text: Option<&str>) -> impl Iterator<Item = &str> {
     text.unwrap_or_default().split(',').filter(|part| !part.trim().is_empty())
 }
 
+fn problem(refusal: Refusal) -> Problem {
+    let Refusal::UncertainCity { candidates } = &refusal else { return api_types::problem(refusal) };
+    let listed: Vec<_> = candidates
+        .iter()
+        .map(|city| serde_json::json!({ "id": city.kind.api_id(city.id), "full_name": city.full_name }))
+        .collect();
+    api_types::problem(refusal).with("candidates", &listed)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -335,7 +344,7 @@ mod tests {
     #[test]
     fn problem_types_do_not_change() {
         assert_eq!(
-            edge::problem_table(ALL),
+            edge::problem_table(contracts::search::problems::ALL),
             "404 no-such-city: There is no such city\n422 stay-in-the-past: The stay begins in the past\n"
         );
     }
@@ -361,13 +370,4 @@ mod tests {
             assert!(document["paths"][path]["get"]["operationId"].is_string(), "{path}");
         }
     }
-}
-
-fn problem(refusal: Refusal) -> Problem {
-    let Refusal::UncertainCity { candidates } = &refusal else { return api_types::problem(refusal) };
-    let listed: Vec<_> = candidates
-        .iter()
-        .map(|city| serde_json::json!({ "id": city.kind.api_id(city.id), "full_name": city.full_name }))
-        .collect();
-    api_types::problem(refusal).with("candidates", &listed)
 }

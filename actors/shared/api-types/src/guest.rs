@@ -25,8 +25,10 @@ pub struct Guest {
 }
 
 /// The guest of a reservation.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, derive_more::Debug)]
 #[oai(skip_serializing_if_is_none)]
+// Personal data must not be logged.
+#[debug("ReservationGuest")]
 pub struct ReservationGuest {
     /// The full name.
     pub name: String,
@@ -38,13 +40,6 @@ pub struct ReservationGuest {
     pub language: Option<String>,
     /// The country of residence, if it is known.
     pub country: Option<String>,
-}
-
-impl std::fmt::Debug for ReservationGuest {
-    // Personal data must not be logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("ReservationGuest")
-    }
 }
 
 impl From<reservations::Guest> for ReservationGuest {

@@ -1,6 +1,5 @@
 //! The method of a payment.
 
-use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
 use domain::input::MethodCode;
@@ -10,7 +9,7 @@ use input::{Faults, Input, Shape, Value};
 use poem_openapi::registry::MetaSchema;
 
 /// How a payment is made: by `card` through the bank, or to the hotel by the method with this [code](HotelMethod::as_str).
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
 pub struct PaymentMethodCode(pub String);
 
 impl PaymentMethodCode {
@@ -55,12 +54,6 @@ impl FromStr for PaymentMethodCode {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         Ok(Self(text.to_owned()))
-    }
-}
-
-impl Display for PaymentMethodCode {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }
 

@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::reservations::{INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, VAT_ID_CHARS_MAX};
 
 /// Who receives the invoice. Receipts show it too.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("InvoiceAddress")]
 pub struct InvoiceAddress {
     /// The company or person.
     #[input(Text<1, INVOICE_NAME_CHARS_MAX>)]
@@ -19,11 +21,4 @@ pub struct InvoiceAddress {
     /// The VAT identification number.
     #[input(Option<Text<1, VAT_ID_CHARS_MAX>>)]
     pub vat_id: Option<String>,
-}
-
-impl std::fmt::Debug for InvoiceAddress {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("InvoiceAddress")
-    }
 }

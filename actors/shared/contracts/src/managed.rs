@@ -27,18 +27,6 @@ pub enum HotelRole {
 }
 
 impl HotelRole {
-    pub const ALL: [Self; 4] = [Self::Manager, Self::Receptionist, Self::RevenueManager, Self::Housekeeper];
-
-    /// The name in REST requests and responses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Manager => "manager",
-            Self::Receptionist => "receptionist",
-            Self::RevenueManager => "revenue_manager",
-            Self::Housekeeper => "housekeeper",
-        }
-    }
-
     /// The role with this [`Self::as_str`].
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.as_str() == name)

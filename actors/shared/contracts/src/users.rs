@@ -249,17 +249,12 @@ pub struct ListAdministrators;
 
 /// Verifies a password. The reply is `None` if the account does not exist or the password is wrong. Queries are not
 /// stored, and `Debug` does not show the password.
-#[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = Option<Grants>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]), heavy)]
+#[debug("VerifyPassword")]
 pub struct VerifyPassword {
     pub email: String,
     pub password: String,
-}
-
-impl std::fmt::Debug for VerifyPassword {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("VerifyPassword")
-    }
 }
 
 /// Reads the grants that a user's tokens can contain.
@@ -301,8 +296,9 @@ pub struct UserInfo {
 }
 
 /// Hashes a new password, for callers that cannot hash it themselves. `Debug` does not show the password.
-#[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = String, route = Route::SINGLE, access = Access::services(&["ui", "users"]), heavy)]
+#[debug("HashPassword")]
 pub struct HashPassword {
     /// [`PASSWORD_CHARS_MIN`] to [`PASSWORD_CHARS_MAX`] characters.
     pub password: String,
@@ -310,12 +306,6 @@ pub struct HashPassword {
     pub salt: [u8; 16],
 }
 // The reply is a PHC string.
-
-impl std::fmt::Debug for HashPassword {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("HashPassword")
-    }
-}
 
 /// Lists accounts by email address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]

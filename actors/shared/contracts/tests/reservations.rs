@@ -1,8 +1,6 @@
 //! The values in the contract of `reservations` that are parsed or checked.
 
-use contracts::reservations::{
-    BookingLink, BookingNumber, GuestDetails, InvalidField, InvoiceAddress, NotABookingNumber,
-};
+use contracts::reservations::{BookingLink, BookingNumber, GuestDetails, InvoiceAddress, NotABookingNumber};
 use domain::ReservationId;
 use protocol::Principal;
 
@@ -32,7 +30,7 @@ fn invalid_details_are_refused_by_field() {
         (invoice("Acme", &"a".repeat(501), None), "invoice_address/address"),
         (invoice("Acme", "Am Markt 1", Some("")), "invoice_address/vat_id"),
     ] {
-        let found = details.check().map_or_else(InvalidField::field, |()| "");
+        let found = details.check().map_or_else(|invalid| contracts::Explain::field(&invalid), |()| "");
         assert_eq!(found, wrong, "{:?}", details.language);
     }
 }

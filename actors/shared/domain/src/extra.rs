@@ -68,16 +68,6 @@ pub enum Liability {
     Tips,
 }
 
-impl Liability {
-    /// The name in REST responses, in the journal and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Vouchers => "vouchers",
-            Self::Tips => "tips",
-        }
-    }
-}
-
 impl From<Article> for Extra {
     fn from(Article { id, name, amount, tax, .. }: Article) -> Self {
         let per = ExtraUnit::Stay;

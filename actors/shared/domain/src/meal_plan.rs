@@ -23,23 +23,6 @@ pub enum MealPlan {
 #[error("room_only, breakfast, half_board, full_board or all_inclusive")]
 pub struct MealPlanError;
 
-impl MealPlan {
-    /// Ordered by the meals that they include.
-    pub const ALL: [Self; 5] =
-        [Self::RoomOnly, Self::Breakfast, Self::HalfBoard, Self::FullBoard, Self::AllInclusive];
-
-    /// The name in REST requests, import files and templates.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::RoomOnly => "room_only",
-            Self::Breakfast => "breakfast",
-            Self::HalfBoard => "half_board",
-            Self::FullBoard => "full_board",
-            Self::AllInclusive => "all_inclusive",
-        }
-    }
-}
-
 impl std::str::FromStr for MealPlan {
     type Err = MealPlanError;
 

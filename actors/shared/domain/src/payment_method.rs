@@ -61,8 +61,9 @@ pub enum HotelMethod {
 }
 
 /// The id or the name of a method. It has a fixed size, so that payments and the keys of figures stay `Copy`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, derive_more::Debug)]
 #[serde(try_from = "String", into = "String")]
+#[debug("{:?}", self.as_str())]
 pub struct MethodText([u8; TEXT_BYTES_MAX]);
 
 impl HotelMethod {
@@ -207,12 +208,6 @@ impl TryFrom<String> for MethodText {
 impl From<MethodText> for String {
     fn from(text: MethodText) -> Self {
         text.as_str().to_owned()
-    }
-}
-
-impl std::fmt::Debug for MethodText {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{:?}", self.as_str())
     }
 }
 

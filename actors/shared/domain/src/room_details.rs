@@ -37,23 +37,6 @@ pub enum Bed {
     Sofa,
 }
 
-impl Bed {
-    /// All kinds, in the order in which they are listed.
-    pub const ALL: [Self; 6] = [Self::King, Self::Queen, Self::Double, Self::Single, Self::Bunk, Self::Sofa];
-
-    /// The name in the API.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::King => "king",
-            Self::Queen => "queen",
-            Self::Double => "double",
-            Self::Single => "single",
-            Self::Bunk => "bunk",
-            Self::Sofa => "sofa",
-        }
-    }
-}
-
 impl RoomDetails {
     /// The most beds of a room.
     pub const BEDS_MAX: usize = 20;

@@ -21,18 +21,6 @@ pub enum TaxKind {
     Tourist,
 }
 
-impl TaxKind {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Vat => "vat",
-            Self::Sales => "sales",
-            Self::ServiceCharge => "service_charge",
-            Self::Tourist => "tourist",
-        }
-    }
-}
-
 /// The identity of a tax, without its rate.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct TaxKey {

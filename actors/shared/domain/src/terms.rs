@@ -138,18 +138,6 @@ pub enum PaymentDue {
 }
 
 impl PaymentDue {
-    pub const ALL: [Self; 4] = [Self::Now, Self::Deposit, Self::Guarantee, Self::AtHotel];
-
-    /// The name in REST bodies, forms and the data of templates.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Now => "now",
-            Self::Deposit => "deposit",
-            Self::Guarantee => "guarantee",
-            Self::AtHotel => "at_hotel",
-        }
-    }
-
     pub const fn saves_card(self) -> bool {
         matches!(self, Self::Deposit | Self::Guarantee)
     }

@@ -12,7 +12,8 @@ macro_rules! names {
 }
 
 /// The index. It is cheap to create and to clone. See `build.rs` for the transducers.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Cities({})", records::count())]
 pub struct Cities {
     pub(crate) main: Names,
     pub(crate) words: Names,
@@ -21,12 +22,6 @@ pub struct Cities {
     pub(crate) transliterations: Names,
     pub(crate) codes: Names,
     pub(crate) areas: Areas,
-}
-
-impl std::fmt::Debug for Cities {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Cities({})", records::count())
-    }
 }
 
 impl Default for Cities {

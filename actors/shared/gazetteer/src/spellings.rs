@@ -19,13 +19,9 @@ pub fn spellings(name: &str) -> Vec<String> {
 }
 
 /// A normalized text that may have typing errors.
+#[derive(derive_more::Debug)]
+#[debug("Misspelling")]
 pub struct Misspelling(Pattern);
-
-impl std::fmt::Debug for Misspelling {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Misspelling")
-    }
-}
 
 impl Misspelling {
     /// `None` if the text is too short or too long to be corrected.

@@ -2,8 +2,9 @@
 
 use language::Locale;
 
-use crate::report::{decimal, word};
+use crate::report::word;
 use crate::sheet;
+use render::decimal;
 
 /// With a locale, the file is for a spreadsheet program in that language: it has a byte order mark, and semicolons if the language has a
 /// decimal comma. Without one it is for a script, and has the names of the REST API.

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use crate::columns::EXPORTED;
 use crate::formula::harmless;
-use crate::report::decimal;
 use crate::{COLUMNS, minor_digits};
+use render::decimal;
 
 /// A table that is being written.
 #[derive(Debug)]

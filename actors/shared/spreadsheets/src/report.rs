@@ -24,12 +24,15 @@ pub(crate) fn word(locale: Locale, key: &str) -> String {
 }
 
 /// The subject of a table.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Subject {
     Overview,
+    #[strum(serialize = "room-types")]
     RoomTypes,
     Sources,
     Taxes,
+    #[strum(serialize = "tourist-taxes")]
     TouristTaxes,
     Payments,
     Countries,
@@ -48,20 +51,6 @@ impl Subject {
         Self::Countries,
         Self::Days,
     ];
-
-    /// Its name in addresses and in the names of files.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Overview => "overview",
-            Self::RoomTypes => "room-types",
-            Self::Sources => "sources",
-            Self::Taxes => "taxes",
-            Self::TouristTaxes => "tourist-taxes",
-            Self::Payments => "payments",
-            Self::Countries => "countries",
-            Self::Days => "days",
-        }
-    }
 }
 
 /// A table whose first column names its rows.
@@ -105,15 +94,6 @@ impl Figure {
             Self::Empty => String::new(),
         }
     }
-}
-
-pub fn decimal(number: i64, digits: u32) -> String {
-    let sign = if number < 0 { "-" } else { "" };
-    let unit = 10_u64.pow(digits);
-    let width = digits as usize;
-    let whole = number.unsigned_abs() / unit;
-    let part = number.unsigned_abs() % unit;
-    if digits == 0 { number.to_string() } else { format!("{sign}{whole}.{part:0width$}") }
 }
 
 /// A figure of [`Performance`]: its name in REST responses, which is the key of its heading too, and its value.
@@ -189,7 +169,7 @@ fn table(locale: Locale, comparison: &Comparison, subject: Subject) -> Table {
     let say = |key: &str| word(locale, key);
     let plain = |keys: &[&str], rows: Vec<Row>| Table {
         subject,
-        title: say(&format!("table-{}", subject.as_str())),
+        title: say(&format!("table-{}", subject.into_str())),
         headings: keys.iter().map(|key| say(key)).collect(),
         rows,
     };

@@ -19,8 +19,6 @@ pub enum DateOrder {
 }
 
 impl DateOrder {
-    pub const ALL: [Self; 2] = [Self::DayFirst, Self::MonthFirst];
-
     pub const fn name(self) -> &'static str {
         match self {
             Self::DayFirst => "dmy",
@@ -45,8 +43,6 @@ pub enum DecimalMark {
 }
 
 impl DecimalMark {
-    pub const ALL: [Self; 2] = [Self::Point, Self::Comma];
-
     pub const fn name(self) -> &'static str {
         match self {
             Self::Point => "point",

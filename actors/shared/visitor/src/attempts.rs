@@ -52,7 +52,8 @@ pub struct Attempt {
 }
 
 /// Limits of attempts. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("AttemptLimits")]
 pub struct AttemptLimits {
     store: Store,
     key: MacKey,
@@ -62,12 +63,6 @@ pub struct AttemptLimits {
 enum Store {
     Replicated { client: Client, credentials: Arc<dyn Credentials> },
     Memory(Arc<Memory>),
-}
-
-impl std::fmt::Debug for AttemptLimits {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("AttemptLimits")
-    }
 }
 
 impl AttemptLimits {

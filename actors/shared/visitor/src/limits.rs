@@ -42,7 +42,8 @@ impl Default for HourlyLimits {
 }
 
 /// The counters of a process. Clones share them.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("VisitorLimits")]
 pub struct VisitorLimits(Arc<Shared>);
 
 struct Shared {
@@ -54,12 +55,6 @@ struct Shared {
 
 /// The key of a counter, and its limit.
 type Limit = (u128, u32);
-
-impl std::fmt::Debug for VisitorLimits {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("VisitorLimits")
-    }
-}
 
 impl VisitorLimits {
     /// `addresses` is the key of the hashes of addresses, the same on all nodes.

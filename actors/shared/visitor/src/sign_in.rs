@@ -29,7 +29,8 @@ const PASSWORD_BYTES_MAX: usize = 1024;
 const RECOVERY_LETTERS: usize = 16;
 
 /// Signs users in. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("SignIns")]
 pub struct SignIns {
     client: Client,
     attempts: AttemptLimits,
@@ -43,12 +44,6 @@ pub struct SignIns {
     /// Seals the challenges that passkeys sign.
     challenges: Seal,
     staff_needs_codes: bool,
-}
-
-impl std::fmt::Debug for SignIns {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("SignIns")
-    }
 }
 
 /// The result of a right password.

@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 
 use contracts::scope;
 use language::{Language, Locale};
-use syn::Item;
 use wording::{messages, permission};
 
 /// The prefixes of messages that replace or extend the message of a code.

@@ -137,22 +137,28 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (preview, edits) = planned.unzip();
     let changes = client.call(&desk.call, ListCalendarChanges { hotel, limit: CHANGES }).await?;
     if let (true, Some(edit), Some(edits)) = (context.is_posted(), &edit, edits) {
-        // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
-        let allows_zero_price = form.value.allow_zero_price;
-        let request = SetCalendar { expect, allows_zero_price, ..SetCalendar::new(hotel, edits) };
+        // A percentage must not be applied to prices that were set since the preview.
         let mut unseen =
             changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
         // The list has only the latest changes. One that has dropped out of it may be of these nights.
         let has_gap =
             form.value.seen.zip(changes.last()).is_some_and(|(seen, oldest)| oldest.number - 1 > seen);
-        if has_gap
+        let is_outdated = has_gap
             || unseen
-                .any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to)
-        {
-            context.flash("heed", text!(locale, "desk-calendar-conflict"));
-        } else if form.send(&context, &desk.call, request).await?.is_some() {
-            context.flash("", text!(locale, "desk-calendar-updated"));
-            return Ok(context.redirect(&desk.href(&format!("/rates?from={from}"))));
+                .any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to);
+        // An outdated form is sent too, with a version that has passed: only its key tells whether the change was its own.
+        let expect = if is_outdated { Some(0) } else { expect };
+        let allows_zero_price = form.value.allow_zero_price;
+        let request = SetCalendar { expect, allows_zero_price, ..SetCalendar::new(hotel, edits) };
+        match client.call(&form.keyed_by_values(&context, &desk.call), request).await {
+            Ok(_) | Err(group::Failure::KeyReused) => {
+                let rates = desk.href(&format!("/rates?from={from}"));
+                return Ok(context.redirect_with(&rates, "", text!(locale, "desk-calendar-updated")));
+            }
+            Err(group::Failure::Refused(_)) if is_outdated => {
+                context.flash("heed", text!(locale, "desk-calendar-conflict"));
+            }
+            refused => drop(form.outcome(refused)?),
         }
     }
     form.fill("/seen", changes.first().map_or(0, |latest| latest.number).to_string());

@@ -106,7 +106,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::showing(&context, month.clone());
     let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
     let tab = fields.one::<Text<1, 20>, String>("table");
-    let tab = Subject::ALL.into_iter().find(|subject| Some(subject.as_str()) == tab.as_deref());
+    let tab = Subject::ALL.into_iter().find(|subject| Some(subject.into_str()) == tab.as_deref());
     let mut shown_nights = None;
     let mut shown = None;
     if let Some(Period { from, to, file }) = period {
@@ -116,7 +116,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             let word = |english: &str| spreadsheets::file_word(locale, english);
             let name = format!("{}-{from}-{to}", word("report"));
             let file = file.unwrap_or_default();
-            if let Some(subject) = Subject::ALL.into_iter().find(|subject| subject.as_str() == file) {
+            if let Some(subject) = Subject::ALL.into_iter().find(|subject| subject.into_str() == file) {
                 let bytes = report::csv(Some(locale), &comparison, subject).into();
                 let csv = Csv { name: format!("{name}-{}.csv", word(&file)), bytes };
                 return Ok(context.with_session(csv.into_response()));
@@ -184,7 +184,7 @@ fn shown_report(
         (name, figures.into_iter().map(|figure| figure.text(locale, currency)).collect())
     };
     let table = |Table { subject, title, headings, rows }| ShownTable {
-        subject: subject.as_str(),
+        subject: subject.into_str(),
         title,
         headings,
         rows: rows.into_iter().map(row).collect(),
@@ -202,7 +202,7 @@ fn shown_report(
             chart(locale, "desk-occupancy", comparison, occupancy, &percent, &whole_percent),
             chart(locale, "desk-room-revenue", comparison, |sum| sum.room_revenue, &money, &whole_money),
         ],
-        tabs: tables.iter().map(|one| (one.subject.as_str(), one.title.clone())).collect(),
+        tabs: tables.iter().map(|one| (one.subject.into_str(), one.title.clone())).collect(),
         table: tables.into_iter().find(|one| Some(one.subject) == tab).map(table),
     }
 }

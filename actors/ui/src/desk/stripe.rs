@@ -57,7 +57,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let page = StripePage {
         form: form.view(),
-        mode: dependencies.bank.mode.as_str(),
+        mode: dependencies.bank.mode.into_str(),
         current: accounts.iter().find(|account| account.ended_at.is_none()).map(shown),
         earlier: accounts.iter().filter(|account| account.ended_at.is_some()).map(shown).collect(),
         events: dependencies.key_vault.webhook_events(),

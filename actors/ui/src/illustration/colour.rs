@@ -1,7 +1,8 @@
 //! Colours.
 
 /// Red, green and blue.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, derive_more::Display)]
+#[display("#{:02x}{:02x}{:02x}", self.0, self.1, self.2)]
 pub(super) struct Colour(u8, u8, u8);
 
 impl Colour {
@@ -26,11 +27,5 @@ impl Colour {
     /// Mixes in a share of warm black.
     pub fn darker(self, share: f32) -> Self {
         self.mix(Self::of(0x2a_2420), share)
-    }
-}
-
-impl std::fmt::Display for Colour {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "#{:02x}{:02x}{:02x}", self.0, self.1, self.2)
     }
 }

@@ -1,16 +1,8 @@
 //! Addresses of pages.
 
-/// Percent-encodes a URL parameter (RFC 3986 §2.3: unreserved characters are not encoded).
+/// Percent-encodes a URL parameter.
 pub(crate) fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => out.push(char::from(byte)),
-            b' ' => out.push('+'),
-            other => out.push_str(&format!("%{other:02X}")),
-        }
-    }
-    out
+    form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
 /// `&name=value`; empty without a value.

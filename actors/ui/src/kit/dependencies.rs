@@ -137,6 +137,8 @@ pub trait Documents: Send + Sync + 'static {
 }
 
 /// The state that all page handlers share.
+#[derive(derive_more::Debug)]
+#[debug("Site")]
 pub struct Site {
     pub(crate) dependencies: Dependencies,
     pub(crate) csrf: Csrf,
@@ -148,12 +150,6 @@ pub struct Site {
     pub(crate) tokens: Cache<String, (Arc<str>, protocol::Timestamp)>,
     pub(crate) assets: edge::assets::Assets,
     pub(crate) brand: crate::kit::brand::SiteBrand,
-}
-
-impl std::fmt::Debug for Site {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Site")
-    }
 }
 
 /// The most sessions whose access tokens are cached.

@@ -10,7 +10,9 @@ use visitor::browser_session::{COOKIE, cookie_value, prefix};
 const COOKIE_SECS: i64 = 180 * 24 * 3600;
 
 /// A browser's session.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// The session contains a refresh token, which must not be logged.
+#[debug("Session")]
 pub(crate) struct Session {
     /// The owner of bookings without an account: `gst_…`.
     pub guest: String,
@@ -44,13 +46,6 @@ pub(crate) struct Flash {
     /// The CSS class: empty, `heed` or `failed`.
     pub tone: String,
     pub text: String,
-}
-
-impl std::fmt::Debug for Session {
-    // The session contains a refresh token, which must not be logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Session")
-    }
 }
 
 impl Session {

@@ -18,9 +18,9 @@ template!(SettingsPage<'_>, "operate/settings.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let name: String = context.param("table")?;
-    let table = Table::ALL.into_iter().find(|table| table.as_str() == name).ok_or(PageError::NotFound)?;
+    let table = Table::ALL.into_iter().find(|table| table.into_str() == name).ok_or(PageError::NotFound)?;
     let operator = &super::operator(&mut context).await?;
-    let defaults = &[("transport", "files"), ("bank", context.site.dependencies.bank.mode.as_str())];
+    let defaults = &[("transport", "files"), ("bank", context.site.dependencies.bank.mode.into_str())];
     match (SettingsRequest { context: &context, operator, table, defaults }).answer(fields).await? {
         Outcome::Shown(settings) => {
             let has_mail_server = context.site.has_mail_server();

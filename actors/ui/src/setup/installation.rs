@@ -31,15 +31,15 @@ template!(DoneStep, "setup/done.html");
 
 #[handler]
 pub(super) async fn settings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let table = Table::ALL.into_iter().find(|table| context.path().ends_with(table.as_str()));
+    let table = Table::ALL.into_iter().find(|table| context.path().ends_with(table.into_str()));
     let table = table.ok_or(PageError::NotFound)?;
     let operator = &operator(&mut context).await?;
     let defaults = &[("transport", "smtp"), ("bank", "stripe")];
     match (SettingsRequest { context: &context, operator, table, defaults }).answer(fields).await? {
         Outcome::Shown(shown) => {
-            show(&mut context, table.as_str(), &shown.title, &SettingsStep { settings: &shown })
+            show(&mut context, table.into_str(), &shown.title, &SettingsStep { settings: &shown })
         }
-        Outcome::Saved(message) => Ok(context.redirect_with(&step_after(table.as_str()), "", message)),
+        Outcome::Saved(message) => Ok(context.redirect_with(&step_after(table.into_str()), "", message)),
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) fn record(context: &Context) {
     record_log(&context.node);
     let failing = context.node.failing_checks();
     for check in HealthCheck::ALL {
-        gauge!("auberge_health_check_failing", "check" => check.as_str())
+        gauge!("auberge_health_check_failing", "check" => check.into_str())
             .set(flag(failing.contains_key(&check)));
     }
     if let Some(backup) = view.backup_status() {

@@ -37,7 +37,7 @@ impl OutboxApi {
         cursor: Param<Option<Cursor>>,
     ) -> Result<Json<Page<OutboxRowResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
-        let query = ("listOutbox", kind.0.map(OutboxRowKind::as_str));
+        let query = ("listOutbox", kind.0.map(<&str>::from));
         let cursors = context.cursors.of(&caller);
         let after: Option<RowPlace> = cursors.decode(&query, cursor.0)?;
         let count = limit.0.get();

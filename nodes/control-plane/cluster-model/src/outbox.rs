@@ -35,9 +35,10 @@ pub struct OutboxRowResponse {
 }
 
 /// The purpose of an outbox row.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum, strum::IntoStaticStr)]
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum OutboxRowKind {
     /// A mail
     Mail,
@@ -47,18 +48,6 @@ pub enum OutboxRowKind {
     Message,
     /// Something else inside the system
     Other,
-}
-
-impl OutboxRowKind {
-    /// The name in requests and responses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Mail => "mail",
-            Self::Bank => "bank",
-            Self::Message => "message",
-            Self::Other => "other",
-        }
-    }
 }
 
 /// The state of a row of an outbox.

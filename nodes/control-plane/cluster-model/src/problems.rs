@@ -15,9 +15,12 @@ pub struct Problem {
 }
 
 /// The subject of a problem.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Enum)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Enum, strum::IntoStaticStr,
+)]
 #[oai(rename = "ClusterProblemKind", rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ProblemKind {
     /// Stored data is damaged, or fails its check
     Damage,
@@ -84,32 +87,6 @@ impl Problem {
         words
             .filter(|word| word.split_once('/').is_some_and(|(_, shard)| shard.parse::<u16>().is_ok()))
             .collect()
-    }
-}
-
-impl ProblemKind {
-    /// The name in JSON. The plain words are the texts `desk-problem-NAME` and `desk-problem-NAME-hint`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Damage => "damage",
-            Self::Outage => "outage",
-            Self::GoneBack => "gone_back",
-            Self::Unverified => "unverified",
-            Self::Held => "held",
-            Self::Instance => "instance",
-            Self::Clock => "clock",
-            Self::Disk => "disk",
-            Self::Backup => "backup",
-            Self::Bank => "bank",
-            Self::Mail => "mail",
-            Self::Certificate => "certificate",
-            Self::Address => "address",
-            Self::Portal => "portal",
-            Self::Records => "records",
-            Self::Parked => "parked",
-            Self::Node => "node",
-            Self::Upgrade => "upgrade",
-        }
     }
 }
 

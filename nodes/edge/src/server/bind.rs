@@ -47,6 +47,8 @@ pub enum BindError {
 }
 
 /// A server that listens on a socket.
+#[derive(derive_more::Debug)]
+#[debug("BoundServer({address:?})")]
 pub struct BoundServer {
     address: SocketAddr,
     socket: TcpAcceptor,
@@ -59,12 +61,6 @@ pub struct BoundServer {
     metrics: Metrics,
     shutdown_sender: ShutdownSender,
     shutdown_signal: ShutdownSignal,
-}
-
-impl std::fmt::Debug for BoundServer {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("BoundServer").field("address", &self.address).finish_non_exhaustive()
-    }
 }
 
 impl Server {

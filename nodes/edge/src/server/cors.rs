@@ -12,8 +12,8 @@ const HEADERS: HeaderValue = HeaderValue::from_static(
      MCP-Protocol-Version, Prefer, traceparent, tracestate, X-Request-Id",
 );
 const EXPOSED: HeaderValue = HeaderValue::from_static(
-    "Allow, Deprecation, ETag, Idempotency-Replayed, Link, Location, Preference-Applied, RateLimit, \
-     RateLimit-Policy, Retry-After, Sunset, traceresponse, WWW-Authenticate, X-Request-Id",
+    "Allow,  ETag, Idempotency-Replayed, Link, Location, Preference-Applied, RateLimit, \
+     RateLimit-Policy, Retry-After,  traceresponse, WWW-Authenticate, X-Request-Id",
 );
 const MAX_AGE: HeaderValue = HeaderValue::from_static("3600");
 

@@ -24,7 +24,8 @@ pub(crate) struct Operations(pub Arc<Route>);
 
 /// Calls operations on behalf of a request: with its access token, address, languages, deadline and trace. The request itself was
 /// counted by the rate limits; these calls are not.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("InProcess")]
 pub struct InProcess {
     operations: Operations,
     headers: HeaderMap,
@@ -34,12 +35,6 @@ pub struct InProcess {
     context: Option<RequestContext>,
     shutdown: Option<ShutdownSignal>,
     span: Span,
-}
-
-impl std::fmt::Debug for InProcess {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("InProcess")
-    }
 }
 
 impl InProcess {

@@ -26,8 +26,6 @@ const ERRORS_MAX: usize = 20;
 /// The inputs of an operation.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Inputs {
-    pub operation_id: &'static str,
-    pub is_deprecated: bool,
     pub idempotency: Idempotency,
     /// A token needs one scope of each list, also if the operation can be used without a token.
     scopes: Vec<Vec<&'static str>>,
@@ -84,8 +82,6 @@ impl Inputs {
             needs_token: !operation.security.is_empty() && !operation.security.iter().any(HashMap::is_empty),
             ignores_unknown: path.starts_with("/oauth/"),
             produces: produced(operation),
-            operation_id: operation.operation_id.unwrap_or_default(),
-            is_deprecated: operation.deprecated,
             ..Self::default()
         };
         if let Some(named) = operation.security.iter().find_map(|way| way.get("oauth2")) {

@@ -53,7 +53,6 @@ use poem_openapi::OpenApi;
 use token::Verifier;
 
 use crate::caller::Caller;
-use crate::deprecation::{Deprecation, Deprecations};
 use crate::metrics::{Metrics, Snapshot};
 use crate::openapi::{DataDictionary, OpenApiDocuments};
 use crate::problem::{Problem, ProblemType, problem_types};
@@ -159,7 +158,6 @@ pub struct Server {
     undocumented: Vec<(String, BoxEndpoint<'static>)>,
     fast_paths: Vec<(String, Box<dyn FastPath>)>,
     documents: OpenApiDocuments,
-    deprecations: Deprecations,
     verifier: Option<Arc<Verifier>>,
     body_limits: BTreeMap<String, usize>,
     overload: Vec<overload::Overload>,
@@ -195,7 +193,6 @@ impl Server {
             write_backs: HashMap::new(),
             undocumented: Vec::new(),
             fast_paths: Vec::new(),
-            deprecations: Deprecations::default(),
             verifier: None,
             body_limits: BTreeMap::new(),
             overload: Vec::new(),
@@ -238,12 +235,6 @@ impl Server {
             self.apis.entry(path).or_default().extend(methods);
         }
         self
-    }
-
-    /// Sets which operations are deprecated, and since when. Their responses have `Deprecation`, `Sunset` and `Link` headers.
-    #[must_use]
-    pub fn deprecated(self, operations: &[Deprecation]) -> Self {
-        Self { deprecations: Deprecations::new(operations), ..self }
     }
 
     /// Counts the requests with valid access tokens for their clients and users in place of their addresses.
@@ -375,7 +366,7 @@ impl Server {
     /// The server as an endpoint, without a socket.
     ///
     /// # Panics
-    /// When two routes have the same path, a fast path has no operation, or the documents and [`Server::deprecated`] disagree.
+    /// When two routes have the same path, or a fast path has no operation.
     pub fn endpoint(self) -> impl Endpoint<Output = Response> + 'static {
         let requests = Arc::new(self.request_limits());
         let metrics = Metrics::install().with_snapshots(self.snapshots.clone());
@@ -406,16 +397,13 @@ impl Server {
             let operations = methods.into_iter().map(|(method, endpoint)| {
                 let inputs =
                     self.inputs.get(&(documented.clone(), method.clone())).cloned().unwrap_or_default();
-                let deprecation = self.deprecations.take(inputs.operation_id, inputs.is_deprecated);
                 let write_back = self.write_backs.remove(&(documented.clone(), method.clone()));
-                routes::Operation { method, endpoint: Arc::new(endpoint), inputs, write_back, deprecation }
+                routes::Operation { method, endpoint: Arc::new(endpoint), inputs, write_back }
             });
             let item = Arc::new(routes::PathItem::new(&path, template, operations.collect()));
             operations_only = operations_only.at(&path, Arc::clone(&item));
             route = route.at(&path, item);
         }
-        let unknown: Vec<&str> = self.deprecations.names().collect();
-        assert!(unknown.is_empty(), "deprecated operations that do not exist: {unknown:?}");
         let builtin =
             builtin::routes(self.documents, (self.ready, self.notice), self.authorize_metrics, metrics);
         let operations = in_process::Operations(Arc::new(operations_only));

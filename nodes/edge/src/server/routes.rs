@@ -13,7 +13,6 @@ use super::error_response;
 use super::in_process::Operations;
 use super::inputs::Inputs;
 use super::write_back::WriteBack;
-use crate::deprecation::DeprecationHeaders;
 use crate::error::ApiError;
 use crate::etag::ETag;
 use crate::methods::other_method;
@@ -52,8 +51,6 @@ pub(crate) struct Operation {
     pub endpoint: Arc<BoxEndpoint<'static>>,
     pub inputs: Inputs,
     pub write_back: Option<WriteBack>,
-    /// Headers of all its responses, if it is deprecated.
-    pub deprecation: DeprecationHeaders,
 }
 
 /// The operations of a path.
@@ -123,7 +120,6 @@ impl PathItem {
         if operation.method == Method::PATCH && response.status() == StatusCode::UNSUPPORTED_MEDIA_TYPE {
             response.headers_mut().insert(ACCEPT_PATCH, PATCH_TYPES);
         }
-        response.headers_mut().extend(operation.deprecation.iter().cloned());
         response
     }
 }

@@ -31,15 +31,10 @@ pub struct Proposal {
 }
 
 /// A replica of a group. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Replica({} of {})", self.inner.id, self.inner.shared.group)]
 pub struct Replica {
     pub(crate) inner: Arc<Inner>,
-}
-
-impl std::fmt::Debug for Replica {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Replica({} of {})", self.inner.id, self.inner.shared.group)
-    }
 }
 
 pub(crate) struct Inner {

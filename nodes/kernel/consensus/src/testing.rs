@@ -10,7 +10,8 @@ use futures::future::BoxFuture;
 use crate::{Lane, Network, NetworkError, RaftNode, Replica};
 
 /// Network between replicas of one process. Each replica has its own [`InMemoryNetwork::endpoint`].
-#[derive(Clone, Default)]
+#[derive(Clone, Default, derive_more::Debug)]
+#[debug("InMemoryNetwork")]
 pub struct InMemoryNetwork {
     state: Arc<Mutex<State>>,
 }
@@ -22,12 +23,6 @@ struct State {
     /// Pairs of replicas that cannot reach each other, the lower id first.
     cut: BTreeSet<(u64, u64)>,
     calls: u64,
-}
-
-impl std::fmt::Debug for InMemoryNetwork {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("InMemoryNetwork")
-    }
 }
 
 impl InMemoryNetwork {

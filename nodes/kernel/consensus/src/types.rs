@@ -55,24 +55,14 @@ pub struct RaftNode {
 }
 
 /// A payload. Cheap to clone, and serialised as bytes rather than as a list of numbers.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, derive_more::Debug)]
+#[debug("{} bytes", self.0.len())]
 pub(crate) struct Bytes(pub Arc<[u8]>);
 
-impl fmt::Debug for Bytes {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} bytes", self.0.len())
-    }
-}
-
 /// The payloads of one entry, in the order in which they are applied.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{} payloads", self.0.len())]
 pub(crate) struct Payloads(pub Arc<[Bytes]>);
-
-impl fmt::Display for Payloads {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} payloads", self.0.len())
-    }
-}
 
 impl Serialize for Bytes {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

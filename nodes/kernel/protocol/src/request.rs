@@ -238,7 +238,7 @@ macro_rules! __dispatch {
     ($Enum:ident -> $Reply:ident, $Refusal:ty { $($Name:ident($Type:ty)),* }) => {
         impl $Enum {
             /// Passes the request to its handler in `service`.
-            #[allow(unreachable_code, unused_variables)]
+            #[allow(dead_code, unreachable_code, unused_variables)]
             pub fn dispatch<S, C>(self, service: &S, context: C) -> Result<$Reply, $Refusal>
             where
                 $($Type: $crate::Handle<S, C, $Refusal>,)*

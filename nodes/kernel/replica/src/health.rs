@@ -9,7 +9,10 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// A health check. Sent: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum HealthCheck {
     /// Writes to the log succeed and end in time.
     Disk,
@@ -59,25 +62,6 @@ impl HealthCheck {
         Self::Clock,
         Self::Address,
     ];
-
-    /// The name in metrics and in the log.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Disk => "disk",
-            Self::Replication => "replication",
-            Self::Bank => "bank",
-            Self::Mail => "mail",
-            Self::Certificate => "certificate",
-            Self::NodeCertificate => "node_certificate",
-            Self::Instance => "instance",
-            Self::Backup => "backup",
-            Self::Reconciliation => "reconciliation",
-            Self::History => "history",
-            Self::Witness => "witness",
-            Self::Clock => "clock",
-            Self::Address => "address",
-        }
-    }
 }
 
 /// The state of scheduled backups, which the node that makes them announces.
@@ -116,7 +100,8 @@ pub enum Damage<'a> {
 }
 
 /// The source of remedies for damage. Only the server can name the commands and paths of its installation.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("DamageAdvice")]
 pub struct DamageAdvice(Arc<dyn Fn(Damage<'_>) -> String + Send + Sync>);
 
 impl DamageAdvice {
@@ -134,11 +119,5 @@ impl DamageAdvice {
 impl Default for DamageAdvice {
     fn default() -> Self {
         Self::new(|_| "restore a backup".to_owned())
-    }
-}
-
-impl std::fmt::Debug for DamageAdvice {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("DamageAdvice")
     }
 }

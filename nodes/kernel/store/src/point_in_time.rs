@@ -18,15 +18,11 @@ const SCAN_ROWS: usize = 256;
 
 /// A [`State`] as of one point in time. It cannot be changed. Reads fail once the state was replaced, or more rows have
 /// changed than fit into the view's memory.
+#[derive(derive_more::Debug)]
+#[debug("PointInTime")]
 pub struct PointInTime {
     state: Arc<dyn State>,
     pin: Pin,
-}
-
-impl std::fmt::Debug for PointInTime {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("PointInTime").finish_non_exhaustive()
-    }
 }
 
 impl PointInTime {

@@ -13,6 +13,8 @@ use crate::completeness::Variables;
 use crate::{Language, Locale, number, pseudo};
 
 /// The messages of a service in all languages. Shared between threads.
+#[derive(derive_more::Debug)]
+#[debug("Catalogue")]
 pub struct Catalogue {
     files: Vec<(Language, Cow<'static, str>)>,
     /// In the order of [`Language::ALL`]. A language is parsed for its first reader, since most processes need only one or two.
@@ -78,12 +80,6 @@ numbers!(u8, u16, u32, i32, i64);
 impl From<usize> for Value<'_> {
     fn from(number: usize) -> Self {
         Self::Number(i64::try_from(number).unwrap_or(i64::MAX))
-    }
-}
-
-impl std::fmt::Debug for Catalogue {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Catalogue")
     }
 }
 

@@ -8,8 +8,10 @@ const EMAIL_BYTES_MAX: usize = 254;
 const NAME_CHARS_MAX: usize = 128;
 
 /// A display name and a mail address.
-#[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, derive_more::Debug)]
 #[serde(deny_unknown_fields)]
+// Addresses are personal data, so `Debug` does not print them.
+#[debug("Address")]
 pub struct Address {
     /// Display name. May be empty.
     #[serde(default)]
@@ -22,13 +24,6 @@ pub struct Address {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("not a mail address")]
 pub struct AddressError;
-
-/// Addresses are personal data, so `Debug` does not print them.
-impl std::fmt::Debug for Address {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Address")
-    }
-}
 
 impl Address {
     /// Creates an address from a display name (may be empty) and a mail address, which is validated.

@@ -33,6 +33,6 @@ pub use dates::{DateStyle, format_date, format_instant, format_time};
 pub use error::{Limit, RenderError, RenderErrorKind};
 pub use escape::{markdown as escape_markdown, text as escape_text};
 pub use format::Format;
-pub use money::{format_money, minor_digits};
+pub use money::{decimal, format_money, minor_digits};
 pub use plural::plural;
 pub use untrusted::{Limits, render_untrusted, render_untrusted_with};

@@ -8,6 +8,16 @@ pub fn minor_digits(currency: &str) -> Option<u32> {
     Currency::from_code(currency).map(|currency| currency.exponent().unwrap_or(0).into())
 }
 
+/// `number` with a point before its last `digits` digits, for files that programs read.
+pub fn decimal(number: i64, digits: u32) -> String {
+    let sign = if number < 0 { "-" } else { "" };
+    let unit = 10_u64.pow(digits);
+    let width = digits as usize;
+    let whole = number.unsigned_abs() / unit;
+    let part = number.unsigned_abs() % unit;
+    if digits == 0 { number.to_string() } else { format!("{sign}{whole}.{part:0width$}") }
+}
+
 /// Formats `amount` minor units: `€1,234.50`, `¥500`, `PLN 1,234.50` (with a no-break space). `None` for an unknown
 /// code.
 ///

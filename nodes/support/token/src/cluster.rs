@@ -18,7 +18,8 @@ use crate::{IdTokenKey, MacKey, Rejected, Seal, SealError, SigningKey, TotpSecre
 pub const NODE_CREDENTIAL_SECS: i64 = 60;
 
 /// Root of all derived keys. Cheap to clone. Its bytes are never printed.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("ClusterKey")]
 pub struct ClusterKey {
     /// Oldest first. Exactly one is current.
     pub(crate) secrets: Arc<[Secret]>,
@@ -69,7 +70,7 @@ impl ClusterKey {
     /// Derives a key from the secret of a [`ClusterKey::generation`], or from the current one if this node lacks that secret.
     pub fn mac_of_generation(&self, generation: u32, purpose: &str) -> MacKey {
         let secret = self.secrets.get(generation as usize).unwrap_or_else(|| self.current());
-        MacKey::new([secret.derive("links", purpose)].into(), purpose)
+        MacKey::new([secret.derive("links", purpose)].into())
     }
 
     /// Derives 32 bytes for a purpose that the other methods do not cover, such as encrypting a backup. `None` if no secret has
@@ -150,7 +151,7 @@ impl ClusterKey {
     }
 
     fn mac_with(&self, purpose: &str, accepts: fn(KeyState) -> bool) -> MacKey {
-        MacKey::new(self.accepted(accepts).map(|secret| secret.derive("links", purpose)).collect(), purpose)
+        MacKey::new(self.accepted(accepts).map(|secret| secret.derive("links", purpose)).collect())
     }
 
     fn symmetric(&self, kind: &str, purpose: &str, accepts: fn(KeyState) -> bool) -> Arc<[SymmetricKey<V4>]> {
@@ -166,12 +167,6 @@ impl ClusterKey {
             .rev()
             .filter(move |secret| secret.state != KeyState::Current && accepts(secret.state));
         std::iter::once(self.current()).chain(others)
-    }
-}
-
-impl std::fmt::Debug for ClusterKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("ClusterKey")
     }
 }
 

@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 /// Private key that signs ID tokens.
+#[derive(derive_more::Debug)]
+#[debug("IdTokenKey({})", self.public.id())]
 pub struct IdTokenKey {
     pair: RsaKeyPair,
     public: IdTokenPublicKey,
@@ -79,12 +81,6 @@ impl IdTokenKey {
             .sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), signed.as_bytes(), &mut signature)
             .expect("a valid key signs");
         format!("{signed}.{}", part(signature))
-    }
-}
-
-impl std::fmt::Debug for IdTokenKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "IdTokenKey({})", self.public.id())
     }
 }
 

@@ -100,7 +100,7 @@ impl ClusterKey {
     fn parse(bytes: &[u8]) -> Option<Self> {
         let secret = |line: &str| {
             let (state, key) = line.split_once(' ')?;
-            let state = KeyState::ALL.into_iter().find(|known| known.as_str() == state)?;
+            let state = KeyState::ALL.into_iter().find(|known| known.into_str() == state)?;
             let key = Zeroizing::new(BASE64URL_NOPAD.decode(key.as_bytes()).ok()?);
             Some(Secret { bytes: Zeroizing::new(key.as_slice().try_into().ok()?), state })
         };
@@ -123,7 +123,7 @@ impl ClusterKey {
             let mut file = options.open(&draft)?;
             for secret in self.secrets.iter() {
                 let key = Zeroizing::new(BASE64URL_NOPAD.encode(secret.bytes.as_slice()));
-                writeln!(file, "{} {}", secret.state.as_str(), key.as_str())?;
+                writeln!(file, "{} {}", secret.state.into_str(), key.as_str())?;
             }
             file.sync_all()?;
             install(&draft)

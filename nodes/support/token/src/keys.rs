@@ -15,6 +15,8 @@ use crate::{AUDIENCE, Claims, LEEWAY_SECS, Rejected, TOKEN_BYTES_MAX};
 const PURPOSE: &[u8] = b"access token";
 
 /// Private key that signs access tokens (Ed25519). Its bytes are zeroed on drop.
+#[derive(derive_more::Debug)]
+#[debug("SigningKey({})", self.public.id)]
 pub struct SigningKey {
     secret: AsymmetricSecretKey<V4>,
     public: PublicKey,
@@ -64,12 +66,6 @@ impl SigningKey {
     pub fn sign(&self, claims: &Claims) -> String {
         let json = serde_json::to_vec(claims).expect("claims are JSON");
         PublicToken::sign(&self.secret, &json, Some(&self.footer), Some(PURPOSE)).expect("a valid key signs")
-    }
-}
-
-impl std::fmt::Debug for SigningKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "SigningKey({})", self.public.id)
     }
 }
 

@@ -10,16 +10,16 @@ use zeroize::Zeroizing;
 const TAG_BYTES: usize = 20;
 
 /// A MAC key for one kind of link. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("MacKey")]
 pub struct MacKey {
     /// The first one tags, and any of them verifies.
     keys: Arc<[Zeroizing<[u8; 32]>]>,
-    purpose: Arc<str>,
 }
 
 impl MacKey {
-    pub(crate) fn new(keys: Arc<[Zeroizing<[u8; 32]>]>, purpose: &str) -> Self {
-        Self { keys, purpose: purpose.into() }
+    pub(crate) fn new(keys: Arc<[Zeroizing<[u8; 32]>]>) -> Self {
+        Self { keys }
     }
 
     /// The tag of these parts: 32 characters of `a-z2-7`, deterministic. To let a link expire, include its expiry in
@@ -52,12 +52,6 @@ fn tag_with(key: &[u8; 32], parts: &[&str]) -> String {
     let mut tag = BASE32_NOPAD.encode(&mac.finalize().as_bytes()[..TAG_BYTES]);
     tag.make_ascii_lowercase();
     tag
-}
-
-impl std::fmt::Debug for MacKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "MacKey({})", self.purpose)
-    }
 }
 
 #[cfg(test)]

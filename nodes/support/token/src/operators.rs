@@ -2,8 +2,6 @@
 //! read the state of the cluster and to recover its groups. Each node therefore has the hashes of the secrets of the clients
 //! that may operate the cluster, and issues credentials for these two purposes only.
 
-use std::fmt;
-
 use protocol::{Principal, Timestamp, scope};
 use serde::{Deserialize, Serialize};
 
@@ -23,17 +21,12 @@ pub struct Operator {
 }
 
 /// The hash of a client's secret, which has 256 random bits.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("OperatorSecret(until {until:?})")]
 pub struct OperatorSecret {
     pub hash: [u8; 32],
     /// When it becomes invalid.
     pub until: Option<Timestamp>,
-}
-
-impl fmt::Debug for OperatorSecret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "OperatorSecret(until {:?})", self.until)
-    }
 }
 
 /// A credential that a node has issued to an operator.

@@ -8,7 +8,8 @@ use crate::ClusterKey;
 pub(crate) const SECRETS_MAX: usize = 200;
 
 /// The uses of a secret. In every state, it opens values in stores and backups.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum KeyState {
     /// Accepted, but not used yet: all nodes get a secret before any of them signs with it.
     Next,
@@ -17,6 +18,7 @@ pub enum KeyState {
     /// Still accepted.
     Previous,
     /// Accepted for booking links only.
+    #[strum(serialize = "booking-links")]
     BookingLinks,
     /// Not accepted from any client or node.
     Retired,
@@ -25,17 +27,6 @@ pub enum KeyState {
 impl KeyState {
     pub(crate) const ALL: [Self; 5] =
         [Self::Next, Self::Current, Self::Previous, Self::BookingLinks, Self::Retired];
-
-    /// The name in the key file.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Next => "next",
-            Self::Current => "current",
-            Self::Previous => "previous",
-            Self::BookingLinks => "booking-links",
-            Self::Retired => "retired",
-        }
-    }
 
     /// Whether all values that clients and nodes present are accepted with it.
     pub(crate) fn is_trusted(self) -> bool {

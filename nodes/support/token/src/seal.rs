@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use crate::paseto;
 
 /// Seals and opens values for one purpose. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Seal({purpose})")]
 pub struct Seal {
     /// The first one seals, and any of them opens.
     keys: Arc<[SymmetricKey<V4>]>,
@@ -110,12 +111,6 @@ impl Seal {
 
     fn purpose_of(&self, kind: &str) -> String {
         [&self.purpose, "/", kind].concat()
-    }
-}
-
-impl std::fmt::Debug for Seal {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Seal({})", self.purpose)
     }
 }
 

@@ -12,7 +12,8 @@ const BYTES: usize = 20;
 
 /// A secret that a server and an authenticator app share. The codes have six digits and change every 30 seconds, which all
 /// apps support.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, derive_more::Debug)]
+#[debug("TotpSecret")]
 pub struct TotpSecret(Zeroizing<[u8; BYTES]>);
 
 impl TotpSecret {
@@ -60,12 +61,6 @@ impl TotpSecret {
 
     fn totp(&self) -> Totp {
         self.builder().build().expect("20 bytes and the defaults are valid")
-    }
-}
-
-impl std::fmt::Debug for TotpSecret {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("TotpSecret")
     }
 }
 

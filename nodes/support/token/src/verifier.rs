@@ -62,6 +62,8 @@ struct Trusted {
 
 /// Verifies access tokens of one issuer and node credentials of one cluster. The node updates keys and revocations
 /// about every two seconds. Cached results are checked against both at each use.
+#[derive(derive_more::Debug)]
+#[debug("Verifier({issuer})")]
 pub struct Verifier {
     issuer: String,
     cluster: ClusterKey,
@@ -225,12 +227,6 @@ impl Verifier {
 
     fn trusted(&self) -> Arc<Trusted> {
         Arc::clone(&self.trusted.read().unwrap_or_else(PoisonError::into_inner))
-    }
-}
-
-impl std::fmt::Debug for Verifier {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Verifier({})", self.issuer)
     }
 }
 

@@ -1,18 +1,19 @@
 //! The REST types of a connection and its status.
 
+use api_types::Schema;
 use contracts::channels::{
     Connection, ConnectionState, Difference, DifferenceKind, FailureKind, MissCause, RemotePrice,
     RemoteProperty, RemoteRoom,
 };
 use edge::{Date, Instant};
-use poem_openapi::{Enum, Object};
+use poem_openapi::Object;
 
 /// A hotel's connection to a channel manager.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct ChannelConnection {
     /// Its stage.
-    status: ChannelConnectionStatus,
+    status: Schema<ConnectionState>,
     /// Whether it is on.
     active: bool,
     /// Whether its rooms are being closed, after which it switches off.
@@ -39,20 +40,6 @@ pub(super) struct ChannelConnection {
     differences: Vec<ChannelDifference>,
     /// The differences beyond those listed. They are corrected like the others.
     omitted_count: u32,
-}
-
-/// The stage of a connection.
-#[derive(Enum)]
-#[oai(rename_all = "snake_case", remote = "ConnectionState")]
-enum ChannelConnectionStatus {
-    /// The invite code is being exchanged.
-    Connecting,
-    /// The invite code was refused.
-    NeedsCode,
-    /// Nothing is sent, and no booking is read.
-    Off,
-    /// Changes are sent, and bookings are read.
-    On,
 }
 
 /// A hotel at the channel manager.
@@ -96,25 +83,11 @@ struct ChannelListingRate {
 #[derive(Object)]
 struct ChannelFailure {
     /// The cause.
-    kind: ChannelFailureKind,
+    kind: Schema<FailureKind>,
     /// The error of the channel manager or the network, or the missing scopes. It can be empty.
     detail: String,
     /// The first of these failures.
     since: Instant,
-}
-
-/// The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
-#[derive(Enum)]
-#[oai(rename_all = "snake_case", remote = "FailureKind")]
-enum ChannelFailureKind {
-    CodeRefused,
-    Unauthorized,
-    MissingScopes,
-    Unreachable,
-    OutOfCredits,
-    Rejected,
-    MappingOutdated,
-    Internal,
 }
 
 /// A value at the channel manager that was not as expected.
@@ -124,7 +97,7 @@ struct ChannelDifference {
     /// Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.
     kind: String,
     /// With `refused`: the way in which the channel manager keeps differing.
-    refusal: Option<ChannelRefusal>,
+    refusal: Option<Schema<MissCause>>,
     /// When it was last found.
     found_at: Instant,
     /// The room at the channel manager.
@@ -143,22 +116,6 @@ struct ChannelDifference {
     external_value: Option<i64>,
     /// Whether both sides agree again.
     corrected: bool,
-}
-
-/// A value that the channel manager does not accept. It is written again after growing pauses, and in each comparison.
-#[derive(Enum)]
-#[oai(rename_all = "snake_case", remote = "MissCause")]
-enum ChannelRefusal {
-    /// It offers fewer rooms, probably because of a booking or a block there, or a dependency on another room.
-    FewerRooms,
-    /// It offers more rooms than are free, probably because they are calculated from other rooms.
-    MoreRooms,
-    /// The restrictions differ, probably because the listing or the room has stricter ones.
-    Restrictions,
-    /// A price differs, probably because of a minimum price, rounding or another program.
-    OtherPrice,
-    /// A closed rate keeps its price, so the whole night is closed.
-    PriceKept,
 }
 
 impl ChannelConnection {

@@ -73,7 +73,7 @@ impl Api {
         let currency = page.currency;
         let item = |ListedAdjustment { position, origin, adjustment }| Adjustment {
             date: api_types::date(position.date),
-            kind: adjustment.kind.as_str().to_owned(),
+            kind: adjustment.kind.into_str().to_owned(),
             by_name: authors.name(&adjustment.by),
             by: adjustment.by,
             amount: adjustment.amount,

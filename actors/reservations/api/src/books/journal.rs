@@ -10,7 +10,6 @@ use edge::{ApiError, Cursor, Json, Page, SignedIn};
 use language::Locale;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
-use spreadsheets::journal::entry_id;
 use use_cases::books::{self, Download, Format, Wanted};
 
 use super::files::{Archive, Table, TextFile, api_error};
@@ -105,7 +104,7 @@ impl Api {
             self.0.call(&call, GetJournal { hotel, days, with_open_day: preview.0, after, limit }).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
         let items = page.items.iter().map(|entry| JournalEntry {
-            id: entry_id(hotel, entry),
+            id: entry.id(hotel),
             date: api_types::date(entry.date),
             kind: entry.kind().to_owned(),
             reservation_id: entry.origin.reservation().map(Id),

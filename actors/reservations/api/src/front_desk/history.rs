@@ -48,7 +48,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
     let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
         stay_id: stay.map(|stay| Id(StayId::new(id, stay))),
         at: at.into(),
-        what: event.as_str().to_owned(),
+        what: event.into_str().to_owned(),
         by,
         text: None,
         sent_message: None,

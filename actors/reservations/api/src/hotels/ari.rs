@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::{io, iter};
 
-use api_types::{Id, PathId, Scoped};
+use api_types::{Id, PathId, Schema, Scoped};
 use contracts::reservations::{self, GetAri, InvalidField, Nights, Refusal};
 use domain::{Currency, DayRestrictions, HotelId, RatePlanId, RoomType, RoomTypeId};
 use edge::{ApiError, Json, SignedIn};
@@ -12,7 +12,7 @@ use poem::{Body, IntoResponse, Response};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::ToJSON;
-use poem_openapi::{ApiResponse, Enum, Object, OpenApi};
+use poem_openapi::{ApiResponse, Object, OpenApi};
 
 use crate::{Shared, Tag};
 
@@ -66,18 +66,7 @@ struct InexpressibleRule {
     /// The rate plan.
     rate_plan_id: Id<RatePlanId>,
     /// The rule that the amounts are without.
-    kind: InexpressibleRuleKind,
-}
-
-/// Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person, or compulsory charges.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "reservations::InexpressibleRule")]
-enum InexpressibleRuleKind {
-    StayDiscounts,
-    ChildAmounts,
-    AddedTaxes,
-    TouristTaxes,
-    CompulsoryCharges,
+    kind: Schema<reservations::InexpressibleRule>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Hotels")]

@@ -1,6 +1,6 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Body, Money, OptionalBody, PathId, Scoped};
+use api_types::{Body, Money, OptionalBody, PathId, Schema, Scoped};
 use contracts::reservations::{
     self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStay, GetReservation, Quote, StayChange,
     WithdrawChange,
@@ -44,22 +44,13 @@ struct StayCancel {
     refund_at_day_end: bool,
 }
 
-/// How far a change is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case", remote = "reservations::ChangeStatus")]
-pub enum StayChangeStatus {
-    Preview,
-    AwaitingPayment,
-    Done,
-}
-
 /// A change of the stay, and its cost.
 #[derive(Debug, Clone, Object)]
 #[oai(rename = "StayChange", skip_serializing_if_is_none)]
 pub struct StayChangeResponse {
     /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
     /// stay.
-    pub status: StayChangeStatus,
+    pub status: Schema<reservations::ChangeStatus>,
     /// The check-in date of the new stay.
     pub check_in: edge::Date,
     /// The check-out date of the new stay.

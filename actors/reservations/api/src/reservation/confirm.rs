@@ -89,7 +89,7 @@ impl Api {
 fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
     let awaited = hold.awaited()?;
     let required =
-        |detail| Problem::new(&problems::PAYMENT_REQUIRED).detail(detail).with("awaits", &awaited.as_str());
+        |detail| Problem::new(&problems::PAYMENT_REQUIRED).detail(detail).with("awaits", &awaited.into_str());
     Some(match (awaited, hold.terms.unpaid_limit) {
         (Awaited::Payment, Some(UnpaidLimit::OfGuest)) => {
             required("The guest has too many unpaid rooms at this hotel. Pay the total now.")

@@ -164,15 +164,6 @@ pub struct UnexplainedRefund {
     pub currency: String,
 }
 
-/// Who cancelled a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case", remote = "reservations::CancelledBy")]
-pub enum CancelledBy {
-    Guest,
-    Hotel,
-    Partner,
-}
-
 /// A reservation.
 #[derive(Clone, Object)]
 #[oai(rename = "Reservation", skip_serializing_if_is_none)]
@@ -265,7 +256,7 @@ pub struct ReservationResponse {
     /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     pub fee_if_cancelled_now: Money,
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
-    pub cancelled_by: Option<CancelledBy>,
+    pub cancelled_by: Option<Schema<reservations::CancelledBy>>,
     /// The fee of a cancellation, a no-show or an early departure.
     pub fee: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
@@ -358,7 +349,7 @@ impl ReservationResponse {
         let refund = refund.map(|refund| RefundResponse {
             amount: refund.amount,
             currency: quote.currency.to_string(),
-            status: refund.status.as_str().to_owned(),
+            status: refund.status.into_str().to_owned(),
             total: money(refund_total),
         });
         Self {
@@ -421,7 +412,7 @@ impl ReservationResponse {
                 .iter()
                 .map(|entry| TimelineEntry {
                     stay_id: entry.stay.map(|stay| Id(StayId::new(id, stay))),
-                    ..TimelineEntry::new(entry.at, entry.event.as_str())
+                    ..TimelineEntry::new(entry.at, entry.event.into_str())
                 })
                 .collect(),
             time_zone: quote.time_zone.clone(),

@@ -1,6 +1,6 @@
 //! The cancellation and payment terms of offers and reservations in responses.
 
-use api_types::{Money, PaymentDue};
+use api_types::{Money, PaymentDue, Schema};
 use contracts::reservations::{self, Awaited, BookingNumber, Quote, RequestReason, Reservation, Status};
 use domain::Currency;
 use poem_openapi::{Enum, Object};
@@ -175,20 +175,7 @@ pub struct PaymentRequest {
     /// When the link was mailed.
     pub at: edge::Instant,
     /// Why it was mailed.
-    pub reason: PaymentRequestReason,
-}
-
-/// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
-/// to a charge of this amount. With `outage` the guest has not been asked: staff has to check whether it was paid while the server was down.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", remote = "RequestReason")]
-pub enum PaymentRequestReason {
-    Staff,
-    NoCard,
-    ChargeFailed,
-    AuthenticationRequired,
-    NotAgreed,
-    Outage,
+    pub reason: Schema<RequestReason>,
 }
 
 impl ReservationPayment {

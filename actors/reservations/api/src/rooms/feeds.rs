@@ -1,6 +1,6 @@
 //! Operations on the closures of rooms, and on their own calendar feeds.
 
-use api_types::{Body, Id, PathId, Scoped};
+use api_types::{Body, Id, PathId, Schema, Scoped};
 use contracts::reservations::{
     self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
     Nights, ReplaceFeedKey,
@@ -8,7 +8,7 @@ use contracts::reservations::{
 use domain::{FeedId, HotelId, RoomId};
 use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use poem_openapi::param::Query as Parameter;
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 
 use crate::reservation::response::ReservationResponse;
 use crate::{Shared, Tag, now};
@@ -44,7 +44,7 @@ impl From<reservations::Closure> for Closure {
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct CalendarFeedTask {
     /// The reason.
-    kind: CalendarFeedTaskKind,
+    kind: Schema<reservations::FeedTaskKind>,
     /// The feed.
     feed_id: Id<FeedId>,
     /// Its room.
@@ -53,20 +53,6 @@ pub(crate) struct CalendarFeedTask {
     from: Option<edge::Date>,
     /// The last affected night.
     to: Option<edge::Date>,
-}
-
-/// Why a calendar feed needs attention.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "reservations::FeedTaskKind")]
-enum CalendarFeedTaskKind {
-    Stale,
-    UnreadableEvents,
-    PossibleDoubleBooking,
-    Reopening,
-    Reopened,
-    StayDropped,
-    Arriving,
-    PossibleDuplicate,
 }
 
 impl From<&reservations::FeedTask> for CalendarFeedTask {

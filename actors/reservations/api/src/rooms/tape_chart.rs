@@ -36,7 +36,9 @@ struct TapeChart {
 }
 
 /// Consecutive nights of a stay in one room.
-#[derive(Object)]
+#[derive(Object, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("TapeChartBar")]
 struct TapeChartBar {
     /// The reservation.
     reservation_id: Id<ReservationId>,
@@ -60,13 +62,6 @@ struct TapeChartBar {
     /// The last day of an open option. It has no room until it is confirmed.
     #[oai(skip_serializing_if_is_none)]
     option_until: Option<edge::Date>,
-}
-
-impl std::fmt::Debug for TapeChartBar {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("TapeChartBar")
-    }
 }
 
 impl From<Bar> for TapeChartBar {

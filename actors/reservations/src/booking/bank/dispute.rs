@@ -10,7 +10,7 @@ use crate::{Effect, Occasion, Recipient, Turn};
 
 /// Records the disputes in a payment's report. Call this before posting its refunds. The caller saves the
 /// reservation.
-pub(super) fn follow(
+pub(super) fn record_reported(
     turn: &mut Turn<'_>,
     reservation: &mut Reservation,
     id: PaymentId,

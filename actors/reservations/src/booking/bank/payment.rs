@@ -231,7 +231,7 @@ fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
     let now = clock::now(turn, reservation.hotel);
     let before = reservation.clone();
-    super::dispute::follow(turn, &mut reservation, request.payment, request.sums, now);
+    super::dispute::record_reported(turn, &mut reservation, request.payment, request.sums, now);
     Posting::at(turn, &reservation, now).refunds(
         &mut reservation,
         request.payment,

@@ -32,14 +32,15 @@ use crate::records::timer::Timer;
 fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
     let mut compared = Compared::default();
     for payment in request.payments.iter().take(PAGE_MAX as usize) {
-        let found = view.get(&RESERVATIONS, &payment.reservation);
-        if difference(found.as_ref(), payment).is_none() {
+        let reservation = view.get(&RESERVATIONS, &payment.reservation);
+        if difference(reservation.as_ref(), payment).is_none() {
             continue;
         }
         // With a test clock that is ahead, `updated_at` can be in the future.
-        let just_now =
-            |found: Reservation| found.updated_at > request.until && found.updated_at <= view.now();
-        if found.is_some_and(just_now) {
+        let just_now = |reservation: Reservation| {
+            reservation.updated_at > request.until && reservation.updated_at <= view.now()
+        };
+        if reservation.is_some_and(just_now) {
             compared.in_progress = true;
         } else {
             compared.differing.push(payment.payment);
@@ -54,9 +55,9 @@ fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservation> {
     let after = request.after.unwrap_or((request.from, ReservationId(0)));
     let rows = view.scan_after(&PAID, &(), &after, false).take_while(|((at, _), ())| *at <= request.until);
     let paid = rows.filter_map(|((changed_at, id), ())| {
-        let found = view.get(&RESERVATIONS, &id)?;
-        let payments = found.accepted_payments().map(|payment| payment.id).collect();
-        Some(PaidReservation { reservation: id, hotel: found.hotel, payments, changed_at })
+        let reservation = view.get(&RESERVATIONS, &id)?;
+        let payments = reservation.accepted_payments().map(|payment| payment.id).collect();
+        Some(PaidReservation { reservation: id, hotel: reservation.hotel, payments, changed_at })
     });
     paid.take(PAGE_MAX as usize).collect()
 }
@@ -71,21 +72,21 @@ fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<Boo
     request.payments.iter().take(PAGE_MAX as usize).map(state).collect()
 }
 
-fn booking_state(found: &Reservation) -> BookingState {
-    let lost_number = match found.dues.lost {
+fn booking_state(reservation: &Reservation) -> BookingState {
+    let lost_number = match reservation.dues.lost {
         Some(LostChange::Change { number }) => number,
         Some(LostChange::Cancellation) | None => 0,
     };
-    let is_cancellation_lost = found.dues.lost == Some(LostChange::Cancellation);
+    let is_cancellation_lost = reservation.dues.lost == Some(LostChange::Cancellation);
     BookingState {
-        status: found.status(),
-        was_confirmed: found.was_confirmed(),
-        was_cancelled: found.has_event(TimelineEvent::Cancelled) || is_cancellation_lost,
-        was_reinstated: found.reinstatements() > 0,
+        status: reservation.status(),
+        was_confirmed: reservation.was_confirmed(),
+        was_cancelled: reservation.has_event(TimelineEvent::Cancelled) || is_cancellation_lost,
+        was_reinstated: reservation.reinstatements() > 0,
         is_card_since_loss: false,
-        change: found.dues.changes_at_bank.max(lost_number),
+        change: reservation.dues.changes_at_bank.max(lost_number),
         is_cancellation_lost,
-        updated_at: found.updated_at,
+        updated_at: reservation.updated_at,
     }
 }
 
@@ -275,7 +276,7 @@ fn resolve(turn: &mut Turn<'_>, payment: &CapturedPayment) -> Option<FindingOutc
         }
         Difference::Update => FindingOutcome::Updated,
     };
-    super::dispute::follow(turn, &mut reservation, payment.payment, payment.refunds, now);
+    super::dispute::record_reported(turn, &mut reservation, payment.payment, payment.refunds, now);
     // If a refund was lost here, so was any choice that staff had made for it.
     let posting = Posting::at(turn, &reservation, now);
     posting.refunds(&mut reservation, payment.payment, payment.refunds, &payment.paid_out, false);

@@ -61,7 +61,7 @@ pub(super) fn correct(
         record.money = money;
     }
     reservation.origin.portal = portal_record;
-    posting.follow_portal(&mut reservation);
+    posting.fit_transfer_to_portal(&mut reservation);
     if reservation != before {
         let logged = Money::new(difference.saturating_abs(), reservation.currency);
         if matches!(kind, ExternalAmount::PaidBefore | ExternalAmount::Paid)

@@ -189,15 +189,23 @@ fn reverse_line(turn: &mut Turn<'_>, request: &ReverseLine) -> Result<PostedLine
 
 #[group::handler]
 fn get_line(view: &View<'_>, caller: &Principal, request: &GetFolioLine) -> Result<ListedLine, Refusal> {
-    let may = |found: &Reservation, scope| contracts::staff_may(caller, found.hotel, scope);
-    let found = view.get(&RESERVATIONS, &request.reservation).filter(|found| may(found, scope::FOLIO_WRITE));
-    let found = found.ok_or(Refusal::NoSuchReservation)?;
+    let may = |reservation: &Reservation, scope| contracts::staff_may(caller, reservation.hotel, scope);
+    let reservation = view
+        .get(&RESERVATIONS, &request.reservation)
+        .filter(|reservation| may(reservation, scope::FOLIO_WRITE));
+    let reservation = reservation.ok_or(Refusal::NoSuchReservation)?;
     let is_shown = |line: &&FolioLine| {
-        line.by.as_deref() == Some(caller.effective_subject()) || may(&found, scope::RESERVATIONS_READ)
+        line.by.as_deref() == Some(caller.effective_subject()) || may(&reservation, scope::RESERVATIONS_READ)
     };
-    let line = found.folio.line(request.line).filter(is_shown).ok_or(Refusal::NoSuchLine)?.clone();
-    let invoice = found.invoice_of_line(request.line);
-    Ok(ListedLine { reservation: found.id, number: request.line, line, currency: found.currency, invoice })
+    let line = reservation.folio.line(request.line).filter(is_shown).ok_or(Refusal::NoSuchLine)?.clone();
+    let invoice = reservation.invoice_of_line(request.line);
+    Ok(ListedLine {
+        reservation: reservation.id,
+        number: request.line,
+        line,
+        currency: reservation.currency,
+        invoice,
+    })
 }
 
 /// Refuses a reservation whose folio takes no further lines.

@@ -173,13 +173,13 @@ fn enter(
             if amount > 0 { amount + portal.money.settled(&reservation.folio) } else { 0 };
     }
     reservation.origin.portal = Some(Box::new(portal));
-    posting.follow_portal(reservation);
+    posting.fit_transfer_to_portal(reservation);
     companies::edit::add_portal(turn, hotel, reservation);
 }
 
 fn remove(reservation: &mut Reservation, posting: Posting) {
     reservation.origin.portal.iter_mut().for_each(|portal| portal.money = PortalMoney::default());
-    posting.follow_portal(reservation);
+    posting.fit_transfer_to_portal(reservation);
     reservation.origin.portal = None;
     let former = std::mem::replace(&mut reservation.origin.source, Source::FrontDesk);
     if reservation.booker.reference.as_deref() == former.external_id().map(|(_, id)| id) {

@@ -55,25 +55,25 @@ pub(crate) struct Profile<'a> {
 
 impl<'a> Profile<'a> {
     /// `None` unless it is an import, or has a portal's number.
-    pub(crate) fn of_reservation(found: &'a Reservation) -> Option<Self> {
-        let own = &found.origin.source;
+    pub(crate) fn of_reservation(reservation: &'a Reservation) -> Option<Self> {
+        let own = &reservation.origin.source;
         let (source, id) = own.external_id()?;
-        if own.is_provisional() || found.booker.erased_at.is_some() {
+        if own.is_provisional() || reservation.booker.erased_at.is_some() {
             return None;
         }
-        let rooms = found.origin.portal.iter().flat_map(|record| &record.stays);
-        let stays = found.stays.iter();
+        let rooms = reservation.origin.portal.iter().flat_map(|record| &record.stays);
+        let stays = reservation.stays.iter();
         Some(Self {
             is_import: matches!(own, Source::Import { .. }),
-            is_entered_by_hand: found.is_entered_by_hand(),
+            is_entered_by_hand: reservation.is_entered_by_hand(),
             source,
             numbers: numbers(id, rooms.filter_map(|room| room.key.as_deref())),
-            name: &found.booker.guest.name,
+            name: &reservation.booker.guest.name,
             stays: stays
                 .map(|own| (own.check_in(), own.check_out(), Some(own.last_night().room_type)))
                 .collect(),
-            total: found.booked_total(),
-            is_cancelled: found.status() == Status::Cancelled,
+            total: reservation.booked_total(),
+            is_cancelled: reservation.status() == Status::Cancelled,
         })
     }
 
@@ -153,8 +153,8 @@ impl<'a> Profile<'a> {
     }
 
     fn ranked(&self, candidates: impl Iterator<Item = Reservation>) -> Vec<(Likeness, Reservation)> {
-        let judged = |found: Reservation| {
-            let other = Profile::of_reservation(&found)?;
+        let judged = |reservation: Reservation| {
+            let other = Profile::of_reservation(&reservation)?;
             let likeness = if self.is_import {
                 likeness(self, &other)
             } else if other.is_entered_by_hand {
@@ -167,10 +167,10 @@ impl<'a> Profile<'a> {
             } else {
                 likeness(&other, self)
             };
-            Some((likeness?, found))
+            Some((likeness?, reservation))
         };
         let mut all: Vec<_> = candidates.filter_map(judged).collect();
-        all.sort_by_key(|(likeness, found)| (*likeness, found.booked_total() != self.total));
+        all.sort_by_key(|(likeness, reservation)| (*likeness, reservation.booked_total() != self.total));
         all
     }
 

@@ -59,30 +59,31 @@ pub(crate) struct BookingListRow {
     pub block: Option<BlockId>,
 }
 
-pub(crate) fn entries(found: &Reservation) -> Vec<(Key, BookingListRow)> {
-    if !found.was_confirmed() {
+pub(crate) fn entries(reservation: &Reservation) -> Vec<(Key, BookingListRow)> {
+    if !reservation.was_confirmed() {
         return Vec::new();
     }
-    let kind = match &found.origin.source {
+    let kind = match &reservation.origin.source {
         Source::Channel { .. } => "channel",
         Source::Import { .. } => "import",
         own @ (Source::Website | Source::FrontDesk | Source::Partner) => own.name(),
     };
     let row = BookingListRow {
-        departure: found.departure(),
-        status: found.status(),
-        sources: [kind, found.origin.source.name()].map(|name| Sublist::Source(name).key()),
-        company: found.billing.company,
-        block: found.origin.block,
+        departure: reservation.departure(),
+        status: reservation.status(),
+        sources: [kind, reservation.origin.source.name()].map(|name| Sublist::Source(name).key()),
+        company: reservation.billing.company,
+        block: reservation.origin.block,
     };
-    let check_in = found.dates().check_in();
-    let reference = found.booker.reference.as_deref().filter(|_| found.booker.erased_at.is_none());
+    let check_in = reservation.dates().check_in();
+    let reference =
+        reservation.booker.reference.as_deref().filter(|_| reservation.booker.erased_at.is_none());
     let filters =
         [Some(Sublist::Status(row.status)), row.company.map(Sublist::Company), row.block.map(Sublist::Block)];
     let twinned = filters.into_iter().flatten().map(Sublist::key).chain(row.sources).chain([BY_CHECK_IN]);
-    let (day, created) = (i64::from(check_in.0), found.created_at().millis());
+    let (day, created) = (i64::from(check_in.0), reservation.created_at().millis());
     let long = (row.departure > check_in.plus_days(SHORT_NIGHTS_MAX)).then_some(Sublist::Long);
     let others = long.into_iter().chain(reference.map(Sublist::Reference)).map(|list| (list.key(), day));
     let ranks = twinned.flat_map(|list| [(list, day), (by_creation(list), created)]).chain(others);
-    ranks.map(|(list, rank)| ((found.hotel, list, rank, found.id), row)).collect()
+    ranks.map(|(list, rank)| ((reservation.hotel, list, rank, reservation.id), row)).collect()
 }

@@ -72,10 +72,12 @@ fn list_stays(view: &View<'_>, caller: &Principal, request: &ListStays) -> Resul
 #[group::handler]
 fn list_payment_requests(view: &View<'_>, request: &ListPaymentRequests) -> Result<ReservationPage, Refusal> {
     let prefix = (hotel(view, request.hotel)?.hotel.id,);
-    let found =
+    let reservation =
         view.scan(&PAYMENT_REQUESTED, &prefix).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
-    let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
-    let mut items: Vec<_> = found.map(positioned).collect();
+    let positioned = |reservation: Reservation| {
+        (position_by_check_in(reservation.dates().check_in(), reservation.id), reservation)
+    };
+    let mut items: Vec<_> = reservation.map(positioned).collect();
     items.sort_by_key(|(position, _)| *position);
     Ok(ReservationPage { items, scanned_to: None })
 }

@@ -50,15 +50,15 @@ impl PickUp {
         caller: &Principal,
         hotel: &Hotel,
         request: &GetOffers,
-        found: Option<&Reservation>,
+        reservation: Option<&Reservation>,
     ) -> Result<Option<Self>, Refusal> {
-        if let Some(found) = found {
-            let Some(block) = found.origin.block else { return Ok(None) };
-            let booked = found.stays.iter().map(|stay| stay.last_night().rate_plan).collect();
-            let is_confined = pick_up::is_confined(caller, found);
+        if let Some(reservation) = reservation {
+            let Some(block) = reservation.origin.block else { return Ok(None) };
+            let booked = reservation.stays.iter().map(|stay| stay.last_night().rate_plan).collect();
+            let is_confined = pick_up::is_confined(caller, reservation);
             return Ok(Some(Self {
                 booked,
-                booked_code: found
+                booked_code: reservation
                     .promo_code()
                     .filter(|code| code.starts_with(BLOCK_CODE_PREFIX))
                     .map(str::to_owned),

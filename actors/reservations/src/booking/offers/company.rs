@@ -33,17 +33,17 @@ impl CompanyTerms {
         caller: &Principal,
         request: &GetOffers,
         code: &str,
-        found: Option<&Reservation>,
+        reservation: Option<&Reservation>,
     ) -> Result<Self, Refusal> {
         let hotel = request.hotel;
         let read = |id: CompanyId| view.get(&COMPANIES, &(hotel, id));
         let is_active = |company: &Company| company.details.active;
-        if let Some(found) = found {
-            let company = found.billing.company.and_then(read).filter(is_active);
-            let block = found.origin.block.and_then(|id| view.get(&BLOCKS, &id));
-            let is_exempt =
-                access::is_desk(caller, hotel) || block.is_some_and(|block| pick_up::may_grow(&block, found));
-            return Ok(Self::of_change(found, company, is_exempt));
+        if let Some(reservation) = reservation {
+            let company = reservation.billing.company.and_then(read).filter(is_active);
+            let block = reservation.origin.block.and_then(|id| view.get(&BLOCKS, &id));
+            let is_exempt = access::is_desk(caller, hotel)
+                || block.is_some_and(|block| pick_up::may_grow(&block, reservation));
+            return Ok(Self::of_change(reservation, company, is_exempt));
         }
         let by_code =
             (!code.is_empty()).then(|| view.get(&COMPANY_CODES, &(hotel, code.to_owned()))).flatten();
@@ -66,14 +66,14 @@ impl CompanyTerms {
     }
 
     /// A booking keeps its rate plans, even if its company no longer has access to them.
-    fn of_change(found: &Reservation, company: Option<Company>, is_exempt: bool) -> Self {
-        let routing = found.folio.routing;
+    fn of_change(reservation: &Reservation, company: Option<Company>, is_exempt: bool) -> Self {
+        let routing = reservation.folio.routing;
         let may_charge =
             is_exempt || company.as_ref().is_some_and(|company| company.details.code_bills_account);
         let mut rate_plans = company.map(|company| company.details.rate_plans).unwrap_or_default();
-        rate_plans.extend(found.nights().map(|night| night.rate_plan));
+        rate_plans.extend(reservation.nights().map(|night| night.rate_plan));
         let is_limited = !may_charge && routing != Routing::default();
-        let total_max = is_limited.then(|| found.as_quote().company_total());
+        let total_max = is_limited.then(|| reservation.as_quote().company_total());
         Self { company: None, code: None, routing, rate_plans, total_max }
     }
 

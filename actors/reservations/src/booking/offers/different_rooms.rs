@@ -71,15 +71,16 @@ pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Option<O
 pub(super) fn for_change(
     shop: &Shop<'_>,
     request: &GetOffers,
-    found: &Reservation,
+    reservation: &Reservation,
 ) -> Result<Vec<Offer>, Refusal> {
-    let stay = request.changed_room.and_then(|number| found.stays.iter().find(|stay| stay.number == number));
-    let mut offers = match stay.and_then(|stay| found.part(stay.part_number)) {
-        Some(booked_part) => for_one_room(shop, request, found, booked_part)?,
-        None => for_all_rooms(shop, request, found)?.into_iter().collect(),
+    let stay =
+        request.changed_room.and_then(|number| reservation.stays.iter().find(|stay| stay.number == number));
+    let mut offers = match stay.and_then(|stay| reservation.part(stay.part_number)) {
+        Some(booked_part) => for_one_room(shop, request, reservation, booked_part)?,
+        None => for_all_rooms(shop, request, reservation)?.into_iter().collect(),
     };
     for Offer { quote, .. } in &mut offers {
-        quote.nights_over = kept_nights::count_over(found, quote.stay, shop.today);
+        quote.nights_over = kept_nights::count_over(reservation, quote.stay, shop.today);
         quote.expires_at = shop.now.plus_secs(contracts::reservations::OFFER_SECS);
     }
     Ok(offers)
@@ -88,23 +89,31 @@ pub(super) fn for_change(
 fn for_one_room(
     shop: &Shop<'_>,
     request: &GetOffers,
-    found: &Reservation,
+    reservation: &Reservation,
     changed: &BookedPart,
 ) -> Result<Vec<Offer>, Refusal> {
-    let children = super::children(request, Some(&found.quote_of(changed)));
+    let children = super::children(request, Some(&reservation.quote_of(changed)));
     check_room(request.guests, &children, 1)?;
-    let mut own = Own::new(shop, found, changed);
-    let others =
-        found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(Stay::kept_nights);
+    let mut own = Own::new(shop, reservation, changed);
+    let others = reservation
+        .stays
+        .iter()
+        .filter(|stay| stay.part_number != changed.number)
+        .flat_map(Stay::kept_nights);
     for (place, rooms) in room_nights::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
     let mut offers = Vec::new();
     for offer in Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1) {
         let part = |booked_part: &BookedPart| {
-            if booked_part == changed { offer.quote.clone() } else { kept_nights::kept(found, booked_part) }
+            if booked_part == changed {
+                offer.quote.clone()
+            } else {
+                kept_nights::kept(reservation, booked_part)
+            }
         };
-        let quote = Quote::of_parts(found.parts.iter().map(part).collect()).map_err(Refusal::Invalid)?;
+        let quote =
+            Quote::of_parts(reservation.parts.iter().map(part).collect()).map_err(Refusal::Invalid)?;
         check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
         offers.push(Offer { quote, ..offer });
     }
@@ -115,9 +124,9 @@ fn for_one_room(
 fn for_all_rooms(
     shop: &Shop<'_>,
     request: &GetOffers,
-    found: &Reservation,
+    reservation: &Reservation,
 ) -> Result<Option<Offer>, Refusal> {
-    let booked = found.as_quote();
+    let booked = reservation.as_quote();
     if (request.guests, request.rooms, super::children(request, Some(&booked)))
         != (booked.guests, booked.rooms, booked.children)
     {
@@ -125,11 +134,11 @@ fn for_all_rooms(
     }
     let has_new_code = shop
         .promo_code
-        .is_some_and(|code| !code.trim().eq_ignore_ascii_case(found.promo_code().unwrap_or_default()));
+        .is_some_and(|code| !code.trim().eq_ignore_ascii_case(reservation.promo_code().unwrap_or_default()));
     let offer = |booked_part| {
-        let kept = kept_nights::kept(found, booked_part);
-        let has_ended = found.has_ended(booked_part);
-        let stay = if has_ended { kept.stay } else { follow(kept.stay, booked.stay, request.stay)? };
+        let kept = kept_nights::kept(reservation, booked_part);
+        let has_ended = reservation.has_ended(booked_part);
+        let stay = if has_ended { kept.stay } else { shifted_dates(kept.stay, booked.stay, request.stay)? };
         if has_ended || (stay == kept.stay && !has_new_code) {
             let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
             return Ok(room_type.map(|room_type| Offer {
@@ -141,10 +150,10 @@ fn for_all_rooms(
         offer_of(
             shop,
             &RoomChoice { stay, ..RoomChoice::from(&kept) },
-            Some(&Own::new(shop, found, booked_part)),
+            Some(&Own::new(shop, reservation, booked_part)),
         )
     };
-    let offers = found.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
+    let offers = reservation.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
     offers.map_or(Ok(None), |offers| together(shop, offers, Quote::of_parts))
 }
 
@@ -155,7 +164,7 @@ fn for_all_rooms(
 /// For example, a reservation runs from the 1st to the 5th, and one room from the 2nd to the 5th. Extending
 /// to the 6th gives that room the 2nd to the 6th. Moving the reservation by a week gives it the 9th to the
 /// 12th.
-fn follow(room: StayDates, old: StayDates, new: StayDates) -> Result<StayDates, Refusal> {
+fn shifted_dates(room: StayDates, old: StayDates, new: StayDates) -> Result<StayDates, Refusal> {
     let days = if new.check_out() == old.check_out() { 0 } else { new.check_in().0 - old.check_in().0 };
     let moved = |own: domain::Date, old, new| if own == old { new } else { own.plus_days(days) };
     let check_in = moved(room.check_in(), old.check_in(), new.check_in()).max(new.check_in());

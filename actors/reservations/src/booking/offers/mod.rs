@@ -107,10 +107,14 @@ fn for_new_booking(shop: &Shop<'_>, request: &GetOffers) -> Result<Vec<Offer>, R
     Ok(offers)
 }
 
-fn for_change(shop: &Shop<'_>, request: &GetOffers, found: &Reservation) -> Result<Vec<Offer>, Refusal> {
-    let children = children(request, Some(&found.as_quote()));
+fn for_change(
+    shop: &Shop<'_>,
+    request: &GetOffers,
+    reservation: &Reservation,
+) -> Result<Vec<Offer>, Refusal> {
+    let children = children(request, Some(&reservation.as_quote()));
     check_children(request.guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
-    let own = Own::new(shop, found, &found.parts[0]);
+    let own = Own::new(shop, reservation, &reservation.parts[0]);
     Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms))
 }
 

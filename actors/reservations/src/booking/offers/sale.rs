@@ -56,10 +56,14 @@ pub(super) struct Own<'a> {
 
 impl<'a> Own<'a> {
     /// All rooms of the reservation count as free.
-    pub fn new(shop: &Shop<'_>, found: &'a Reservation, part: &BookedPart) -> Self {
-        let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
+    pub fn new(shop: &Shop<'_>, reservation: &'a Reservation, part: &BookedPart) -> Self {
+        let by_guest = cancelled_by(Caller::of(shop.caller, reservation), reservation, None)
             .is_ok_and(|by| by != CancelledBy::Hotel);
-        Self { found: found.only(part), taken: room_nights::of_reservation(found).taken, by_guest }
+        Self {
+            found: reservation.only(part),
+            taken: room_nights::of_reservation(reservation).taken,
+            by_guest,
+        }
     }
 }
 

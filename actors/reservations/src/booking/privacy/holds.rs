@@ -14,18 +14,18 @@ use crate::booking::trees::{CARD_GENERATIONS, LOST_BOOKINGS};
 use crate::records::RESERVATIONS;
 
 /// Whether it has ended unconfirmed, and neither the books, the bank nor another system refer to it.
-pub(crate) fn is_abandoned(found: &Reservation) -> bool {
-    found.status() != Status::Held
-        && !found.was_confirmed()
-        && found.folio.lines.is_empty()
-        && found.billing.payments.is_empty()
-        && !found.has_event(TimelineEvent::CardSaved)
-        && found.origin.source.external_id().is_none()
+pub(crate) fn is_abandoned(reservation: &Reservation) -> bool {
+    reservation.status() != Status::Held
+        && !reservation.was_confirmed()
+        && reservation.folio.lines.is_empty()
+        && reservation.billing.payments.is_empty()
+        && !reservation.has_event(TimelineEvent::CardSaved)
+        && reservation.origin.source.external_id().is_none()
 }
 
 /// A hold whose confirmation was lost stays until staff has decided about it.
-pub(super) fn may_delete(turn: &Turn<'_>, found: &Reservation) -> bool {
-    is_abandoned(found) && !turn.has(&LOST_BOOKINGS, &(found.hotel, found.id))
+pub(super) fn may_delete(turn: &Turn<'_>, reservation: &Reservation) -> bool {
+    is_abandoned(reservation) && !turn.has(&LOST_BOOKINGS, &(reservation.hotel, reservation.id))
 }
 
 pub(super) fn delete(turn: &mut Turn<'_>, hold: &Reservation) {

@@ -45,20 +45,20 @@ fn find_reservations(view: &View<'_>, request: &FindGuestReservations) -> Scanne
     }
     let ids = ids.into_iter().filter(|id| after.is_none_or(|after| id.0 > after));
     let rows = ids.filter_map(|id| Some((id.0, view.get(&RESERVATIONS, &id)?)));
-    Scanned::of(rows, |found: Reservation| {
+    Scanned::of(rows, |reservation: Reservation| {
         let cause = match (&record, registered) {
             // A merge does not update holds, so they may still have the duplicate's id.
             (Some(record), _) => {
                 let guest =
-                    found.booker.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
+                    reservation.booker.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
                 // A hold with another name at this address is another guest's.
-                let address = address.filter(|_| record.has_name(&found.booker.guest.name));
+                let address = address.filter(|_| record.has_name(&reservation.booker.guest.name));
                 ErasureCause::Record { hotel: record.hotel, guest, address }
             }
-            (None, Some(person)) => ErasureCause::Registered { hotel: found.hotel, person },
-            (None, None) => ErasureCause::Request { hotel: found.hotel, address, account },
+            (None, Some(person)) => ErasureCause::Registered { hotel: reservation.hotel, person },
+            (None, None) => ErasureCause::Request { hotel: reservation.hotel, address, account },
         };
-        with_details(view, found, cause)
+        with_details(view, reservation, cause)
     })
 }
 
@@ -163,9 +163,10 @@ fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRete
         let now = clock::now_in(view, hotel);
         let guest = GuestId(id);
         if kind != period::GUEST {
-            let found = view.get(&RESERVATIONS, &ReservationId(id));
-            let found = found.filter(|found| past_retention(found, retention, now).is_some());
-            past.reservations.extend(found.map(|found| found.id));
+            let reservation = view.get(&RESERVATIONS, &ReservationId(id));
+            let reservation =
+                reservation.filter(|reservation| past_retention(reservation, retention, now).is_some());
+            past.reservations.extend(reservation.map(|reservation| reservation.id));
         } else if let Some(record) = view.get(&GUESTS, &(hotel, guest))
             && Retention::is_over(retention.stay_days, record.updated_at, now)
             && view.scan(&GUEST_RESERVATIONS, &(guest,)).next().is_none()

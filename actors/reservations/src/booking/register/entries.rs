@@ -47,7 +47,11 @@ pub(in crate::booking) fn put(
 }
 
 /// Updates the dates of a reservation's entries, and removes the entries of stays that no longer take place.
-pub(in crate::booking) fn follow(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation) {
+pub(in crate::booking) fn update_dates(
+    turn: &mut Turn<'_>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) {
     let Some(before) = before else { return };
     for old in before.stays.iter().filter(|stay| stay.registered_people > 0) {
         let was = (key(before, old), before.last_day_of(old));

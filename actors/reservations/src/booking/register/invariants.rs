@@ -9,11 +9,11 @@ use crate::records::RESERVATIONS;
 /// Each entry matches the dates and head count of a stay that takes place, and its hotel has an expiry timer.
 pub(crate) fn entries_follow_their_stays(view: &View<'_>) -> Vec<String> {
     let is_right = |own: &RegisterKey, row: &RegisterRow| {
-        let Some(found) = view.get(&RESERVATIONS, &own.2) else { return false };
+        let Some(reservation) = view.get(&RESERVATIONS, &own.2) else { return false };
         view.has(&REGISTER_PASSES, &own.0)
-            && found.stay(own.3).is_some_and(|stay| {
-                takes_place(&found, stay)
-                    && (key(&found, stay), found.last_day_of(stay)) == (*own, row.check_out)
+            && reservation.stay(own.3).is_some_and(|stay| {
+                takes_place(&reservation, stay)
+                    && (key(&reservation, stay), reservation.last_day_of(stay)) == (*own, row.check_out)
                     && stay.registered_people as usize == row.registration.people.len()
             })
     };

@@ -22,10 +22,10 @@ fn get_registrations(
     caller: &Principal,
     request: &GetRegistrations,
 ) -> Result<Vec<RegisterEntry>, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    let has_documents = require_documents(caller, found.hotel).is_ok();
-    let mut entries = if has_documents { whole(view, &found) } else { masked(view, &found) };
-    entries.retain(|entry| partner::may_read_entry(caller, &found, entry.stay));
+    let reservation = visible(view, caller, request.reservation)?;
+    let has_documents = require_documents(caller, reservation.hotel).is_ok();
+    let mut entries = if has_documents { whole(view, &reservation) } else { masked(view, &reservation) };
+    entries.retain(|entry| partner::may_read_entry(caller, &reservation, entry.stay));
     Ok(entries)
 }
 
@@ -35,9 +35,9 @@ fn get_forms(
     caller: &Principal,
     request: &GetRegistrationForms,
 ) -> Result<RegistrationForms, Refusal> {
-    let found = visible(view, caller, request.reservation)?;
-    let mut entries = masked(view, &found);
-    entries.retain(|entry| partner::may_read_entry(caller, &found, entry.stay));
+    let reservation = visible(view, caller, request.reservation)?;
+    let mut entries = masked(view, &reservation);
+    entries.retain(|entry| partner::may_read_entry(caller, &reservation, entry.stay));
     let home = entries.iter().find_map(|entry| entry.registration.home_of(0)).cloned();
     Ok(RegistrationForms { home, entries })
 }

@@ -18,29 +18,29 @@ use crate::{Occasion, Turn, frame};
 #[group::handler]
 fn extend(turn: &mut Turn<'_>, request: &ExtendDeadline) -> Result<Reservation, Refusal> {
     let ExtendDeadline { deadline, until, .. } = *request;
-    let (mut found, now) = frame::open(turn, request)?;
+    let (mut reservation, now) = frame::open(turn, request)?;
     let (status, missing, wrong_date) = match deadline {
         Deadline::OfOption => (Status::Held, InvalidField::NotAnOption, InvalidField::OptionDate),
         Deadline::OfDeposit => (Status::Confirmed, InvalidField::NoUnpaidDeposit, InvalidField::DepositDate),
     };
-    if found.status() != status {
-        return Err(Refusal::WrongStatus { status: found.status() });
+    if reservation.status() != status {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
     }
-    let old = found.deadline(deadline).ok_or(Refusal::Invalid(missing))?;
-    let today = zone::today(&zone::in_turn(turn, &found.time_zone), now);
-    if !is_deadline(until, today, found.dates().check_in()) {
+    let old = reservation.deadline(deadline).ok_or(Refusal::Invalid(missing))?;
+    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    if !is_deadline(until, today, reservation.dates().check_in()) {
         return Err(Refusal::Invalid(wrong_date));
     }
     // No writes above this line, no refusals below it.
     match deadline {
-        Deadline::OfOption => offer(turn, &mut found, until, now),
-        Deadline::OfDeposit if until == old => return Ok(found),
+        Deadline::OfOption => offer(turn, &mut reservation, until, now),
+        Deadline::OfDeposit if until == old => return Ok(reservation),
         Deadline::OfDeposit => {
-            found.terms.deposit.iter_mut().for_each(|deposit| deposit.due_on = until);
-            record(&mut found, now, TimelineEvent::Changed);
+            reservation.terms.deposit.iter_mut().for_each(|deposit| deposit.due_on = until);
+            record(&mut reservation, now, TimelineEvent::Changed);
         }
     }
-    Ok(save(turn, found, now))
+    Ok(save(turn, reservation, now))
 }
 
 /// Whether `date` is a valid deadline for an option or a deposit.

@@ -83,7 +83,7 @@ pub(in crate::booking) fn mark_no_show(
         posting.shorten(reservation, FeeKind::NoShow, fee);
     }
     settle(reservation, stays, lines_before, final_at);
-    follow_settlement(turn, reservation, departure);
+    schedule_refund_and_review(turn, reservation, departure);
     collect::schedule(turn, reservation, now);
     record_each(reservation, stays, now, TimelineEvent::NoShow);
     by_policy
@@ -104,7 +104,11 @@ pub(super) fn settle(reservation: &mut Reservation, stays: &[u16], lines_before:
 
 /// Schedules the refund, and reschedules the review invitation if the reservation now ends before
 /// `departure`.
-pub(super) fn follow_settlement(turn: &mut Turn<'_>, reservation: &Reservation, departure: domain::Date) {
+pub(super) fn schedule_refund_and_review(
+    turn: &mut Turn<'_>,
+    reservation: &Reservation,
+    departure: domain::Date,
+) {
     let id = reservation.id;
     if reservation.departure() < departure {
         invite_to_review::schedule(turn, reservation);

@@ -9,7 +9,7 @@ use contracts::reservations::{
 use domain::Date;
 use protocol::Timestamp;
 
-use super::arrival::{follow_settlement, settle};
+use super::arrival::{schedule_refund_and_review, settle};
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use crate::Turn;
 use crate::booking::cancel::checked_fee;
@@ -32,7 +32,7 @@ pub(crate) fn check_out(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reser
         &room_nights::of_nights(reservation.kept_nights()),
         hours.now,
     );
-    follow_settlement(turn, &reservation, departure);
+    schedule_refund_and_review(turn, &reservation, departure);
     Ok(save(turn, reservation, hours.now))
 }
 

@@ -40,7 +40,7 @@ pub(crate) fn insert(turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result
         if entry.number != drawer.last + 1 {
             return Err(InvalidField::RecordOutOfOrder);
         }
-        if !follows(turn, &books, drawer, &entry) {
+        if !is_next_in_drawer(turn, &books, drawer, &entry) {
             return Err(InvalidField::RecordChanged);
         }
         post(turn, &mut books, drawer, &entry, Entering::Transferred);
@@ -51,7 +51,7 @@ pub(crate) fn insert(turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result
     Ok(is_new)
 }
 
-fn follows(turn: &Turn<'_>, books: &Books, drawer: Drawer, entry: &CashEntry) -> bool {
+fn is_next_in_drawer(turn: &Turn<'_>, books: &Books, drawer: Drawer, entry: &CashEntry) -> bool {
     let is_reversed = |number| {
         let found = turn.get(&CASH_ENTRIES, &books.cash_key(number));
         found.is_some_and(|found| found.is_reversible() && found.amount.wrapping_neg() == entry.amount)

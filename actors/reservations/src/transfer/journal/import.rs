@@ -77,7 +77,7 @@ fn begin(
     };
     books.has_tests |= is_ahead;
     books.restoring = Some(open_day);
-    books.follow_clock(turn, hotel);
+    books.open_business_date(turn, hotel);
     store(turn, books);
     Ok(!is_continued)
 }

@@ -188,17 +188,12 @@ pub struct ClientPage {
 pub struct ListOperators;
 
 /// A client that may read or manage the cluster.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("OperatorClient({id})")]
 pub struct OperatorClient {
     pub id: String,
     /// All scopes that the client can have, sorted.
     pub scopes: Vec<String>,
     /// [`client_secret_hash`](super::client_secret_hash) of its valid secrets, each with the time when it becomes invalid.
     pub secret_hashes: Vec<([u8; 32], Option<Timestamp>)>,
-}
-
-impl std::fmt::Debug for OperatorClient {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "OperatorClient({})", self.id)
-    }
 }

@@ -4,14 +4,9 @@ use protocol::codec;
 use serde::{Deserialize, Serialize};
 
 /// A bearer token in a query or its reply, which are not stored. `Debug` does not show the token.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("BearerToken")]
 pub struct BearerToken(pub String);
-
-impl std::fmt::Debug for BearerToken {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("BearerToken")
-    }
-}
 
 /// The hash of a refresh token.
 pub fn refresh_hash(token: &str) -> [u8; 32] {

@@ -144,7 +144,9 @@ pub struct Connection {
     pub preview: Option<BookingPreview>,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// The stage of a connection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelConnectionStatus")]
 pub enum ConnectionState {
     /// The invite code is being exchanged, or the properties are being read for the first time.
     Connecting,
@@ -269,8 +271,11 @@ pub struct ConnectionFailure {
     pub since: Timestamp,
 }
 
+/// The cause of a failure. `code_refused`, `unauthorized` and `missing_scopes` need a new invite code.
+///
 /// Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelFailureKind")]
 pub enum FailureKind {
     /// The invite code is wrong, used or expired.
     CodeRefused,
@@ -337,8 +342,11 @@ pub enum DifferenceKind {
     Refused(MissCause),
 }
 
-/// The way in which a value that was read back differs from the written one. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// A value that the channel manager does not accept. It is written again after growing pauses, and in each comparison.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, input::Input)]
+#[input(name = "ChannelRefusal")]
 pub enum MissCause {
     FewerRooms,
     MoreRooms,

@@ -44,7 +44,8 @@ pub struct Attempt {
 }
 
 /// Why an attempt failed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AttemptError {
     /// The response has another status than 2xx.
     Status,
@@ -56,19 +57,6 @@ pub enum AttemptError {
     ForbiddenAddress,
     /// The TCP or TLS connection was not established, or broke.
     Connection,
-}
-
-impl AttemptError {
-    /// The name in the REST API.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Status => "status",
-            Self::Timeout => "timeout",
-            Self::UnknownHost => "unknown_host",
-            Self::ForbiddenAddress => "forbidden_address",
-            Self::Connection => "connection",
-        }
-    }
 }
 
 /// Sends a test event to one of the caller's endpoints.

@@ -9,7 +9,9 @@ use super::{EventType, Filter, READERS};
 use crate::users::AccountEmail;
 
 /// A webhook endpoint. It has no secret: the keys of its signatures are derived from its id and the number of the key.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// URLs can contain secrets, and mail addresses are personal data.
+#[debug("Endpoint({id})")]
 pub struct Endpoint {
     pub id: EndpointId,
     /// Grows with each change: the entity tag.
@@ -32,13 +34,6 @@ pub struct Endpoint {
     pub previous_key_generation: u32,
 }
 
-impl std::fmt::Debug for Endpoint {
-    // URLs can contain secrets, and mail addresses are personal data.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Endpoint({})", self.id)
-    }
-}
-
 /// Whether an endpoint gets events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EndpointStatus {
@@ -58,9 +53,11 @@ pub enum DisabledBy {
 /// A webhook endpoint to create.
 ///
 /// It belongs to the calling OAuth client. The API has checked the address of the URL.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Input)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Input, derive_more::Debug)]
 #[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
 #[input(name = "WebhookEndpointCreate")]
+// See `Endpoint`.
+#[debug("CreateEndpoint")]
 pub struct CreateEndpoint {
     /// The URL that events are posted to: `https`, at a public address.
     #[input(Text<1, 2_048>)]
@@ -78,13 +75,6 @@ pub struct CreateEndpoint {
     pub key_generation: u32,
 }
 
-impl std::fmt::Debug for CreateEndpoint {
-    // See `Endpoint`.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("CreateEndpoint")
-    }
-}
-
 /// Changes an endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
@@ -96,7 +86,9 @@ pub struct UpdateEndpoint {
 }
 
 /// The changes of [`UpdateEndpoint`]; `None` leaves a value as it is.
-#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize, derive_more::Debug)]
+// See `Endpoint`.
+#[debug("EndpointChange")]
 pub struct EndpointChange {
     pub url: Option<String>,
     pub email: Option<String>,
@@ -104,13 +96,6 @@ pub struct EndpointChange {
     pub types: Option<Vec<EventType>>,
     pub hotel: Option<Option<HotelId>>,
     pub enabled: Option<bool>,
-}
-
-impl std::fmt::Debug for EndpointChange {
-    // See `Endpoint`.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("EndpointChange")
-    }
 }
 
 /// Deletes an endpoint with its deliveries.

@@ -37,7 +37,8 @@ pub struct PostedLine {
 }
 
 /// A [`FolioItem`] without its names. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum LineKind {
     RoomNight,
     Tax,
@@ -51,26 +52,6 @@ pub enum LineKind {
     Chargeback,
     WriteOff,
     Share,
-}
-
-impl LineKind {
-    /// The name in the REST API.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::RoomNight => "room_night",
-            Self::Tax => "tax",
-            Self::Fee => "fee",
-            Self::Discount => "discount",
-            Self::Payment => "payment",
-            Self::Refund => "refund",
-            Self::Extra => "extra",
-            Self::Incidental => "incidental",
-            Self::PaidElsewhere => "paid_elsewhere",
-            Self::Chargeback => "chargeback",
-            Self::WriteOff => "write_off",
-            Self::Share => "share",
-        }
-    }
 }
 
 impl PostedLine {

@@ -8,7 +8,8 @@ use super::{Dispute, FoundRefund, RefundStatus};
 use crate::scope;
 
 /// The kind of bank that handles a store's payments. It never changes once it is [`Self::Live`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BankMode {
     /// The sandbox bank: no money moves.
     Sandbox,
@@ -26,16 +27,6 @@ impl BankMode {
         match self {
             Self::Sandbox | Self::Test => true,
             Self::Live | Self::None => false,
-        }
-    }
-
-    /// The name in settings.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Sandbox => "sandbox",
-            Self::Test => "test",
-            Self::Live => "live",
-            Self::None => "none",
         }
     }
 }

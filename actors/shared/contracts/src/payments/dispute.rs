@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 pub const DISPUTES_MAX: usize = 8;
 
 /// The status of a dispute. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DisputeStatus {
     NeedsResponse,
     UnderReview,
@@ -23,17 +24,6 @@ pub enum DisputeStatus {
 impl DisputeStatus {
     pub const fn is_open(self) -> bool {
         matches!(self, Self::NeedsResponse | Self::UnderReview)
-    }
-
-    /// The name in REST responses, and in the keys of messages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::NeedsResponse => "needs_response",
-            Self::UnderReview => "under_review",
-            Self::Won => "won",
-            Self::Lost => "lost",
-            Self::Closed => "closed",
-        }
     }
 }
 

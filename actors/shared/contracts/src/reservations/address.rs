@@ -8,7 +8,9 @@ use serde::{Deserialize, Serialize};
 use super::{InvalidField, TextField};
 
 /// The address of a company or a person.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("PostalAddress")]
 pub struct PostalAddress {
     /// Street and number.
     #[input(Text<1, 200>, name = "address")]
@@ -47,12 +49,5 @@ impl PostalAddress {
             Some(self.postcode.as_str()).filter(|code| !code.is_empty()),
             &self.country,
         )
-    }
-}
-
-// Personal data is never logged.
-impl std::fmt::Debug for PostalAddress {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("PostalAddress")
     }
 }

@@ -21,7 +21,10 @@ pub struct PriceAgreement {
 }
 
 /// Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AdjustmentKind {
     /// Also a waived fee or tourist tax.
     Discount,
@@ -37,23 +40,6 @@ pub enum AdjustmentKind {
     TipPayout,
     /// Credit that has moved to another booking. Taking it back is a reversal.
     MovedCredit,
-}
-
-impl AdjustmentKind {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Discount => "discount",
-            Self::AgreedPrice => "agreed_price",
-            Self::Void => "void",
-            Self::WriteOff => "write_off",
-            Self::Reversal => "reversal",
-            Self::Refund => "refund",
-            Self::Payout => "payout",
-            Self::TipPayout => "tip_payout",
-            Self::MovedCredit => "moved_credit",
-        }
-    }
 }
 
 /// A posting that managers review.

@@ -77,8 +77,9 @@ pub struct AriRate {
     pub amounts: Vec<Option<i64>>,
 }
 
-/// A rule by which the total of an offer differs from the sum of its nightly amounts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// Discounts for the length of the stay, prices of children, taxes that are added in percent or for each person, or compulsory charges.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, input::Input)]
+#[input(name = "InexpressibleRuleKind")]
 pub enum InexpressibleRule {
     /// The amounts exclude length-of-stay discounts.
     StayDiscounts,
@@ -90,17 +91,4 @@ pub enum InexpressibleRule {
     TouristTaxes,
     /// Charges such as final cleaning are added.
     CompulsoryCharges,
-}
-
-impl InexpressibleRule {
-    /// The name in REST responses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::StayDiscounts => "stay_discounts",
-            Self::ChildAmounts => "child_amounts",
-            Self::AddedTaxes => "added_taxes",
-            Self::TouristTaxes => "tourist_taxes",
-            Self::CompulsoryCharges => "compulsory_charges",
-        }
-    }
 }

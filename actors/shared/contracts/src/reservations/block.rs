@@ -33,20 +33,11 @@ pub enum BlockStatus {
     Cancelled,
 }
 
-impl BlockStatus {
-    /// The name in the REST API.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Tentative => "tentative",
-            Self::Definite => "definite",
-            Self::Cancelled => "cancelled",
-        }
-    }
-}
-
 /// Rooms that are set aside for a group.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, derive_more::Debug)]
 #[input(name = "Block")]
+// The name may be that of a person.
+#[debug("BlockDetails({rooms:?})")]
 pub struct BlockDetails {
     /// The name of the group or the event. Guests who open the booking link see it.
     #[input(Text<1, BLOCK_NAME_CHARS_MAX>)]
@@ -69,13 +60,6 @@ pub struct BlockDetails {
     /// Whether the link and the code take no bookings for now. The rooms stay set aside, and staff can book them.
     #[input(name = "link_closed", default)]
     pub is_link_closed: bool,
-}
-
-impl std::fmt::Debug for BlockDetails {
-    // The name may be that of a person.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("BlockDetails").field("rooms", &self.rooms).finish_non_exhaustive()
-    }
 }
 
 /// Rooms of one type for some nights, at one rate.
@@ -367,7 +351,9 @@ pub struct GetBlockInvitation {
 }
 
 /// The reply to [`GetBlockInvitation`].
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// The name may be that of a person.
+#[debug("BlockInvitation")]
 pub struct BlockInvitation {
     pub name: String,
     pub dates: StayDates,
@@ -375,11 +361,4 @@ pub struct BlockInvitation {
     /// The default dates and number of guests for the search, taken from the first rooms still available.
     pub stay: StayDates,
     pub guests: u32,
-}
-
-impl std::fmt::Debug for BlockInvitation {
-    // The name may be that of a person.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("BlockInvitation")
-    }
 }

@@ -60,7 +60,9 @@ pub type GuestName = Text<1, { crate::NAME_CHARS_MAX }>;
 pub type Requests = Lines<0, 1_000>;
 
 /// The guest who stays.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("Guest")]
 pub struct Guest {
     /// The full name.
     #[input(GuestName)]
@@ -87,12 +89,5 @@ impl Guest {
     /// The hash of the email address.
     pub fn address(&self) -> Option<AddressHash> {
         self.email.as_deref().map(AddressHash::of)
-    }
-}
-
-impl std::fmt::Debug for Guest {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Guest")
     }
 }

@@ -14,8 +14,12 @@ pub const CASH_REASON_CHARS_MAX: usize = 200;
 /// The most entries of a [`CashDay`].
 pub const CASH_PAGE_MAX: usize = 2_000;
 
-/// The kind of an entry. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, a
+/// `payout` is an expense, and a `tip_payout` gives tips to staff. A `payment` or a `refund` follows that of a reservation, a company or a sale.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "CashEntryKind")]
 pub enum CashKind {
     /// The opening float, or other cash from the safe or the bank.
     CashIn,
@@ -36,20 +40,6 @@ pub enum CashKind {
 impl CashKind {
     /// The kinds of [`RecordCash`].
     pub const BY_HAND: [Self; 5] = [Self::CashIn, Self::CashOut, Self::Payout, Self::TipPayout, Self::Count];
-
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::CashIn => "cash_in",
-            Self::CashOut => "cash_out",
-            Self::Payout => "payout",
-            Self::Count => "count",
-            Self::Reversal => "reversal",
-            Self::Payment => "payment",
-            Self::Refund => "refund",
-            Self::TipPayout => "tip_payout",
-        }
-    }
 }
 
 /// An entry. Entries are only appended: a correction is an entry that reverses another.

@@ -53,8 +53,10 @@ pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
 
 /// Adds rooms to a confirmed or checked-in reservation, for staff. The new rooms have their offer's prices
 /// and terms, and the existing ones are unchanged. It takes effect without waiting for a payment.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal, derive_more::Debug)]
 #[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+// Personal data is never logged.
+#[debug("AddStays({reservation:?})")]
 pub struct AddStays {
     pub reservation: ReservationId,
     /// From an offer for a new booking at the same hotel.
@@ -65,13 +67,6 @@ pub struct AddStays {
     /// The version that the reservation must have. If `None`, repeating the latest change's offer counts as a
     /// retry and adds nothing.
     pub expect: Option<u32>,
-}
-
-impl std::fmt::Debug for AddStays {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("AddStays").field("reservation", &self.reservation).finish_non_exhaustive()
-    }
 }
 
 /// Previews a change at a price that staff have agreed with the guest. To apply it, send [`ChangeStay`] with
@@ -123,8 +118,9 @@ pub struct WithdrawChange {
     pub expect: Option<u32>,
 }
 
-/// The status of a change.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// How far a change is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "StayChangeStatus")]
 pub enum ChangeStatus {
     /// Calculated, but not applied.
     Preview,
@@ -132,17 +128,6 @@ pub enum ChangeStatus {
     AwaitingPayment,
     /// The reservation has the new stay.
     Done,
-}
-
-impl ChangeStatus {
-    /// The name in REST responses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Preview => "preview",
-            Self::AwaitingPayment => "awaiting_payment",
-            Self::Done => "done",
-        }
-    }
 }
 
 /// A change of a stay and its price. Amounts are in minor units of the reservation's currency.

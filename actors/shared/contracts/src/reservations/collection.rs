@@ -51,8 +51,12 @@ pub struct PaymentRequest {
     pub reason: RequestReason,
 }
 
-/// Why a guest was asked to pay. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
+/// to a charge of this amount. With `outage` the guest has not been asked: staff has to check whether it was paid while the server was down.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "PaymentRequestReason")]
 pub enum RequestReason {
     Staff,
     /// The amount is due, and no card is saved.
@@ -65,20 +69,6 @@ pub enum RequestReason {
     NotAgreed,
     /// The amount fell due around an outage that nobody has confirmed, so it may have been paid. The guest has not been asked.
     Outage,
-}
-
-impl RequestReason {
-    /// The name in REST responses, on pages and in the data of templates.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Staff => "staff",
-            Self::NoCard => "no_card",
-            Self::ChargeFailed => "charge_failed",
-            Self::AuthenticationRequired => "authentication_required",
-            Self::NotAgreed => "not_agreed",
-            Self::Outage => "outage",
-        }
-    }
 }
 
 /// Emails the guest a payment link, for staff. Limited to one a minute.

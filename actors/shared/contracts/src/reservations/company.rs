@@ -31,7 +31,9 @@ pub struct Company {
 }
 
 /// A firm, travel agent or tour operator.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, derive_more::Debug)]
+// Omits all details, because a company can be a person, such as the organiser of a wedding.
+#[debug("CompanyDetails")]
 pub struct CompanyDetails {
     /// The name on its invoices.
     #[input(Text<1, 200>)]
@@ -89,13 +91,6 @@ pub struct CompanyDetails {
     pub active: bool,
 }
 
-// Omits all details, because a company can be a person, such as the organiser of a wedding.
-impl std::fmt::Debug for CompanyDetails {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("CompanyDetails")
-    }
-}
-
 /// An empty name and address, and the default terms.
 impl Default for CompanyDetails {
     fn default() -> Self {
@@ -124,32 +119,7 @@ pub enum CompanyPays {
     Nothing,
 }
 
-impl CompanyKind {
-    pub const ALL: [Self; 4] = [Self::Company, Self::Agent, Self::TourOperator, Self::Portal];
-
-    /// The name in REST and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Company => "company",
-            Self::Agent => "agent",
-            Self::TourOperator => "tour_operator",
-            Self::Portal => "portal",
-        }
-    }
-}
-
 impl CompanyPays {
-    pub const ALL: [Self; 3] = [Self::All, Self::Room, Self::Nothing];
-
-    /// The name in REST and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::All => "all",
-            Self::Room => "room",
-            Self::Nothing => "nothing",
-        }
-    }
-
     /// The routing that sends these charges to `company`, and the rest to the booker.
     pub const fn routing(self, company: CompanyId) -> Routing {
         let company = PaidBy::Company(company);

@@ -98,7 +98,8 @@ pub struct Allocation {
 }
 
 /// The kind of an entry. Stored in events: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum EntryKind {
     Invoice,
     CreditNote,
@@ -110,24 +111,6 @@ pub enum EntryKind {
     WriteOffReversal,
     Settlement,
     SettlementReversal,
-}
-
-impl EntryKind {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Invoice => "invoice",
-            Self::CreditNote => "credit_note",
-            Self::Payment => "payment",
-            Self::Reversal => "reversal",
-            Self::Refund => "refund",
-            Self::RefundReversal => "refund_reversal",
-            Self::WriteOff => "write_off",
-            Self::WriteOffReversal => "write_off_reversal",
-            Self::Settlement => "settlement",
-            Self::SettlementReversal => "settlement_reversal",
-        }
-    }
 }
 
 impl AccountEntry {

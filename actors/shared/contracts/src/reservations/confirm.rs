@@ -29,7 +29,9 @@ pub struct Confirm {
 
 /// A six-digit code that proves access to the guest's mailbox. It is valid for one hold, and grants no other
 /// access.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize, derive_more::Display, derive_more::Debug)]
+#[display("{_0:06}")]
+#[debug("EmailCode")]
 pub struct EmailCode(pub u32);
 
 /// The text is not an [`EmailCode`].
@@ -51,18 +53,6 @@ impl std::str::FromStr for EmailCode {
             text.chars().filter(|letter| !" \t\n\u{a0}\u{3000}-".contains(*letter)).map(digit).collect();
         let digits = digits.filter(|digits| digits.len() == 6).ok_or(NotAnEmailCode)?;
         Ok(Self(digits.into_iter().fold(0, |code, digit| code * 10 + digit)))
-    }
-}
-
-impl std::fmt::Display for EmailCode {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{:06}", self.0)
-    }
-}
-
-impl std::fmt::Debug for EmailCode {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("EmailCode")
     }
 }
 
@@ -101,7 +91,8 @@ pub enum UnpaidLimit {
 }
 
 /// The next step that a hold needs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Awaited {
     /// A payment of [`Reservation::due_now`].
     Payment,
@@ -111,18 +102,6 @@ pub enum Awaited {
     EmailCode,
     /// [`Confirm`].
     Confirmation,
-}
-
-impl Awaited {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Payment => "payment",
-            Self::Card => "card",
-            Self::EmailCode => "email_code",
-            Self::Confirmation => "confirmation",
-        }
-    }
 }
 
 impl Reservation {

@@ -11,7 +11,9 @@ use super::{AuditTask, NightAudit, Payer, Reservation, ReservationPage, Stay, St
 pub const TASKS_LISTED_MAX: usize = 200;
 
 /// A stay as a till sees it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("Occupant({}, {})", self.reservation, self.stay)]
 pub struct Occupant {
     pub reservation: ReservationId,
     /// The number of the stay.
@@ -49,7 +51,8 @@ pub struct ListedStay {
 }
 
 /// The reservation of a [`ListedStay`]. Amounts are in minor units.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("BookingSummary")]
 pub struct BookingSummary {
     pub guest_name: String,
     pub requests: Option<String>,
@@ -83,19 +86,6 @@ pub enum KeysObstacle {
     Unsecured,
     /// Its time has passed without a mail: the stay was imported later, the text is newer, or a limit on mails was reached.
     Missed,
-}
-
-impl std::fmt::Debug for Occupant {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Occupant({}, {})", self.reservation, self.stay)
-    }
-}
-
-impl std::fmt::Debug for BookingSummary {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("BookingSummary")
-    }
 }
 
 impl StayStatus {

@@ -17,7 +17,9 @@ pub const INVOICE_ADDRESS_CHARS_MAX: usize = 500;
 pub const VAT_ID_CHARS_MAX: usize = 40;
 
 /// Details of a stay that guests may give.
-#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize, Personal)]
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("GuestDetails({language:?})")]
 pub struct GuestDetails {
     /// The language of mails and documents, as a tag of BCP 47: `ja`, `en-US`. Empty if it is not known: then they are in English.
     #[personal(kept)]
@@ -30,13 +32,6 @@ pub struct GuestDetails {
     pub invoice: Option<InvoiceAddress>,
     /// The country of residence (ISO 3166-1 alpha-2), for statistics.
     pub country: Option<String>,
-}
-
-impl std::fmt::Debug for GuestDetails {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("GuestDetails").field("language", &self.language).finish_non_exhaustive()
-    }
 }
 
 impl GuestDetails {

@@ -16,7 +16,9 @@ pub struct GetEmergencyList {
 }
 
 /// The reply to [`GetEmergencyList`]. It is never stored.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("EmergencyList")]
 pub struct EmergencyList {
     /// With the local date and time.
     pub file_name: String,
@@ -34,12 +36,5 @@ impl EmergencyList {
     pub fn document(&self) -> RenderDocument {
         let template = pdf::EMERGENCY_LIST.to_owned();
         RenderDocument { template, data_json: self.data_json.clone(), issued: None }
-    }
-}
-
-impl std::fmt::Debug for EmergencyList {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("EmergencyList")
     }
 }

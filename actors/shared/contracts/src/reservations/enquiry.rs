@@ -16,8 +16,10 @@ use crate::{Explain, NAME_CHARS_MAX, scope};
 pub const ENQUIRIES_MAX: usize = 200;
 
 /// The stay that a guest asks for, and the ways to reach the guest.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
 #[input(name = "EnquiryCreate", check = Self::decode_email)]
+// Without personal data, so that no log has any.
+#[debug("EnquiryDetails({check_in:?})")]
 pub struct EnquiryDetails {
     /// The date of arrival.
     pub check_in: Date,
@@ -62,13 +64,6 @@ impl EnquiryDetails {
 
     fn decode_email(&mut self, _: &mut Faults) {
         self.email = domain::email::readable(&self.email);
-    }
-}
-
-/// Without personal data, so that no log has any.
-impl std::fmt::Debug for EnquiryDetails {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("EnquiryDetails").field("check_in", &self.check_in).finish_non_exhaustive()
     }
 }
 

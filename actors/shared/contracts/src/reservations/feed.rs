@@ -119,8 +119,9 @@ pub struct FeedTask {
     pub nights: NightSet,
 }
 
-/// The reason for a [`FeedTask`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// Why a calendar feed needs attention.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "CalendarFeedTaskKind")]
 pub enum FeedTaskKind {
     /// The feed has not been read for two hours, or not at all.
     Stale,

@@ -39,7 +39,8 @@ pub struct IssuedInvoice {
 }
 
 /// The parts of an [`IssuedInvoice`] that can contain personal data.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("IssuedFiles")]
 pub struct IssuedFiles {
     /// One line of JSON: the buyer, the hashes of `text` and `xml`, and a salt.
     pub personal: String,
@@ -184,7 +185,9 @@ pub struct Seller {
 }
 
 /// The company or person that an invoice is addressed to.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("Buyer")]
 pub struct Buyer {
     /// The company or person.
     #[input(Text<1, { super::INVOICE_NAME_CHARS_MAX }>)]
@@ -200,7 +203,8 @@ pub struct Buyer {
 }
 
 /// The personal data on an invoice.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal, derive_more::Debug)]
+#[debug("Recipient")]
 pub struct Recipient {
     pub buyer: Buyer,
     /// Empty for a company.
@@ -210,25 +214,6 @@ pub struct Recipient {
     /// The text of each line as it was issued. Its personal parts are copies of `guests` and of the lines' items.
     #[impersonal]
     pub descriptions: Vec<String>,
-}
-
-// Personal data is never logged.
-impl std::fmt::Debug for Buyer {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Buyer")
-    }
-}
-
-impl std::fmt::Debug for IssuedFiles {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("IssuedFiles")
-    }
-}
-
-impl std::fmt::Debug for Recipient {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Recipient")
-    }
 }
 
 /// Identical charges at one VAT rate.

@@ -239,6 +239,11 @@ pub struct JournalEntry {
 }
 
 impl JournalEntry {
+    /// It follows from the entry's place in the journal, so it is the same in each response and file.
+    pub fn id(&self, hotel: HotelId) -> String {
+        format!("{:032x}", protocol::codec::hash128(&[&protocol::codec::encode(&(hotel, self.position()))]))
+    }
+
     /// The name of its kind in REST responses and on pages.
     pub fn kind(&self) -> &'static str {
         let moves_no_money = self.postings.iter().all(|posting| posting.account.is_of_payer());

@@ -100,7 +100,9 @@ pub struct GetGuestContact {
 }
 
 /// How to reach the guest.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("GuestContact")]
 pub struct GuestContact {
     pub name: String,
     #[serde(serialize_with = "protocol::disclosure::email")]
@@ -109,11 +111,4 @@ pub struct GuestContact {
     pub link: BookingLink,
     /// Includes the language for emails.
     pub details: super::GuestDetails,
-}
-
-impl std::fmt::Debug for GuestContact {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("GuestContact")
-    }
 }

@@ -20,8 +20,10 @@ pub type MessageSubject = input::Text<1, SUBJECT_CHARS_MAX>;
 pub type MessageText = input::Lines<0, MESSAGE_CHARS_MAX>;
 
 /// Mails a text, an invoice or both, and appends the message to [`Correspondence::messages`](super::Correspondence::messages). The mail has no secret link.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal, derive_more::Debug)]
 #[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+// Personal data is never logged.
+#[debug("SendMessage")]
 pub struct SendMessage {
     pub reservation: ReservationId,
     /// Defaults to the address of the invoice's payer or, if there is no invoice, the guest's.
@@ -56,7 +58,8 @@ pub struct MessageHandled {
 
 /// An email written by staff. If only its recipient is erased, the entry remains without address, subject and
 /// text.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal, derive_more::Debug)]
+#[debug("GuestMessage")]
 pub struct GuestMessage {
     pub at: Timestamp,
     /// The user or client that wrote it.
@@ -78,23 +81,13 @@ pub struct GuestMessage {
 }
 
 /// Whether the mail server has accepted a message.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum MessageStatus {
     Queued,
     Sent,
     /// It is not tried again.
     Failed,
-}
-
-impl MessageStatus {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Queued => "queued",
-            Self::Sent => "sent",
-            Self::Failed => "failed",
-        }
-    }
 }
 
 /// Why a message is not sent.
@@ -112,17 +105,4 @@ pub enum MessageRefusal {
     /// The hotel has no text on keys for the guest's language.
     #[refusal("refused-no-keys-text")]
     NoKeysText,
-}
-
-// Personal data is never logged.
-impl std::fmt::Debug for SendMessage {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("SendMessage")
-    }
-}
-
-impl std::fmt::Debug for GuestMessage {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("GuestMessage")
-    }
 }

@@ -36,7 +36,9 @@ pub struct ListNotes {
 }
 
 /// A staff note about a reservation.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal, derive_more::Debug)]
+// Notes can contain personal data, which is never logged.
+#[debug("Note")]
 pub struct Note {
     pub at: Timestamp,
     /// The user or client that wrote it.
@@ -45,11 +47,4 @@ pub struct Note {
     pub text: String,
     /// Whether it is the reason why restrictions were overridden.
     pub is_override: bool,
-}
-
-impl std::fmt::Debug for Note {
-    // Notes can contain personal data, which is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Note")
-    }
 }

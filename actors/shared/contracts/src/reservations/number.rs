@@ -79,18 +79,13 @@ impl std::str::FromStr for BookingNumber {
 }
 
 /// Finds the booking with this number whose guest has this mail address. Each shard looks for it.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = Option<ReservationId>, route = Route::AllShards, access = PAGES_AND_API)]
+// Personal data is never logged.
+#[debug("FindBooking")]
 pub struct FindBooking {
     pub number: BookingNumber,
     pub email: String,
-}
-
-impl std::fmt::Debug for FindBooking {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("FindBooking")
-    }
 }
 
 /// Mails the guest the valid link once more, at most once a minute.

@@ -14,16 +14,11 @@ use crate::Explain;
 pub const OFFER_SECS: i64 = 30 * 60;
 
 /// A local time at the hotel.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{} {}", self.date, self.time)]
 pub struct LocalTime {
     pub date: Date,
     pub time: TimeOfDay,
-}
-
-impl std::fmt::Display for LocalTime {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} {}", self.date, self.time)
-    }
 }
 
 /// A restriction of the calendar that a stay does not meet.

@@ -69,18 +69,8 @@ pub enum ExternalAmount {
 }
 
 impl ExternalAmount {
-    pub const ALL: [Self; 7] = [
-        Self::Fee,
-        Self::Collected,
-        Self::Commission,
-        Self::PaidBefore,
-        Self::PaidBackInCash,
-        Self::PaidBackByTransfer,
-        Self::Paid,
-    ];
-
     /// The name in the paths of pages.
-    pub const fn as_str(self) -> &'static str {
+    pub const fn path_segment(self) -> &'static str {
         match self {
             Self::Fee => "fee",
             Self::Collected => "collected",

@@ -48,7 +48,8 @@ pub enum PaymentOutcome {
 }
 
 /// The status of a reservation's refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RefundStatus {
     Pending,
     Succeeded,
@@ -56,18 +57,6 @@ pub enum RefundStatus {
     Failed,
     /// Credit from a payment that the hotel has taken itself or has imported. Staff has to pay it out.
     DueAtHotel,
-}
-
-impl RefundStatus {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Succeeded => "succeeded",
-            Self::Failed => "failed",
-            Self::DueAtHotel => "due_at_hotel",
-        }
-    }
 }
 
 /// The refunds of a reservation that have one status.

@@ -213,7 +213,7 @@ pub enum Refusal {
     /// The line with this number has the same reference but different content.
     #[refusal("refused-line-reference-taken", line, problem = problems::LINE_REFERENCE_TAKEN)]
     LineReferenceTaken { line: u32 },
-    #[refusal("refused-wrong-stay-status", status = status.as_str(), problem = problems::WRONG_STATUS, pub stay_status = status.as_str())]
+    #[refusal("refused-wrong-stay-status", status = status.into_str(), problem = problems::WRONG_STATUS, pub stay_status = status.into_str())]
     WrongStayStatus { status: StayStatus },
     #[refusal("refused-no-such-guest", problem = NOT_FOUND)]
     NoSuchGuest,

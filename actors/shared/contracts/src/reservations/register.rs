@@ -28,7 +28,9 @@ pub struct Registration {
 }
 
 /// A person in the guest register. The hotel's `guest_register` decides which details are required; the others are not stored.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("RegisteredPerson")]
 pub struct RegisteredPerson {
     /// All given names.
     #[input(Text<1, 120>)]
@@ -65,19 +67,6 @@ pub enum Sex {
     Unspecified,
 }
 
-impl Sex {
-    pub const ALL: [Self; 3] = [Self::Female, Self::Male, Self::Unspecified];
-
-    /// The name in REST and in files.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Female => "female",
-            Self::Male => "male",
-            Self::Unspecified => "unspecified",
-        }
-    }
-}
-
 /// A passport or a similar document.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct IdentityDocument {
@@ -110,29 +99,6 @@ pub enum IdentityDocumentKind {
     ResidencePermit,
     DrivingLicence,
     Other,
-}
-
-// Personal data is never logged.
-impl std::fmt::Debug for RegisteredPerson {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("RegisteredPerson")
-    }
-}
-
-impl IdentityDocumentKind {
-    pub const ALL: [Self; 5] =
-        [Self::Passport, Self::IdCard, Self::ResidencePermit, Self::DrivingLicence, Self::Other];
-
-    /// The name in REST and in files.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Passport => "passport",
-            Self::IdCard => "id_card",
-            Self::ResidencePermit => "residence_permit",
-            Self::DrivingLicence => "driving_licence",
-            Self::Other => "other",
-        }
-    }
 }
 
 impl IdentityDocument {

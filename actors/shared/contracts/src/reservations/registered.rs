@@ -36,8 +36,10 @@ impl Registration {
 
 /// Finds people in a hotel's guest register by name, in the order of their ids. If each word begins thousands of names, only
 /// some of them are found.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = RegisteredPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
+// Personal data is never logged.
+#[debug("FindRegistered")]
 pub struct FindRegistered {
     pub hotel: HotelId,
     /// The beginnings of words of the name.
@@ -56,7 +58,8 @@ pub struct RegisteredPage {
 }
 
 /// A person in the register, with their latest stay.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("FoundPerson")]
 pub struct FoundPerson {
     /// See [`RegisteredPerson::id`].
     pub id: GuestId,
@@ -64,17 +67,4 @@ pub struct FoundPerson {
     pub born_on: Option<Date>,
     pub reservation: ReservationId,
     pub check_in: Date,
-}
-
-// Personal data is never logged.
-impl std::fmt::Debug for FindRegistered {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("FindRegistered")
-    }
-}
-
-impl std::fmt::Debug for FoundPerson {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("FoundPerson")
-    }
 }

@@ -240,8 +240,9 @@ pub struct NightAudit {
     pub missing_doors: Vec<(domain::RoomTypeId, u32)>,
 }
 
-/// A task for staff about a stay or a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// Why a reservation needs a decision.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, input::Input)]
+#[input(name = "NightAuditTaskKind")]
 pub enum AuditTask {
     /// The guest is neither checked in nor a no-show.
     OverdueArrival,

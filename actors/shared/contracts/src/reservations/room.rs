@@ -85,19 +85,6 @@ pub enum Condition {
     Inspected,
 }
 
-impl Condition {
-    pub const ALL: [Self; 3] = [Self::Dirty, Self::Clean, Self::Inspected];
-
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Dirty => "dirty",
-            Self::Clean => "clean",
-            Self::Inspected => "inspected",
-        }
-    }
-}
-
 /// Who made a change, and when.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Signature {

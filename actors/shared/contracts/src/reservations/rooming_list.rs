@@ -10,7 +10,9 @@ use super::{BookForGuest, Guest, Refusal};
 pub const ROOMING_LINES_MAX: usize = 200;
 
 /// One room of a rooming list. Missing values come from the block.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("RoomingLine")]
 pub struct RoomingLine {
     pub guest: Guest,
     pub check_in: Option<Date>,
@@ -20,13 +22,6 @@ pub struct RoomingLine {
     /// The age of each child.
     pub children: Vec<u8>,
     pub requests: Option<String>,
-}
-
-impl std::fmt::Debug for RoomingLine {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("RoomingLine")
-    }
 }
 
 /// Prices the lines of a rooming list in order, each against the rooms left by the previous lines.

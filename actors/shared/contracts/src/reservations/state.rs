@@ -95,7 +95,10 @@ impl StayState {
 }
 
 /// The status of a stay, for filters, events and responses: see [`Reservation::all_stays`](super::Reservation::all_stays).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum StayStatus {
     Expected,
     InHouse,
@@ -103,19 +106,6 @@ pub enum StayStatus {
     /// Cancelled individually or with its reservation, or its hold expired.
     Cancelled,
     NoShow,
-}
-
-impl StayStatus {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Expected => "expected",
-            Self::InHouse => "in_house",
-            Self::Departed => "departed",
-            Self::Cancelled => "cancelled",
-            Self::NoShow => "no_show",
-        }
-    }
 }
 
 /// The status of a reservation, which follows from its [`State`] and those of its stays. The first four take rooms, see [`Status::takes_rooms`].
@@ -137,30 +127,6 @@ pub enum Status {
 }
 
 impl Status {
-    /// All statuses.
-    pub const ALL: [Self; 7] = [
-        Self::Held,
-        Self::Confirmed,
-        Self::CheckedIn,
-        Self::CheckedOut,
-        Self::Expired,
-        Self::Cancelled,
-        Self::NoShow,
-    ];
-
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Held => "held",
-            Self::Confirmed => "confirmed",
-            Self::CheckedIn => "checked_in",
-            Self::CheckedOut => "checked_out",
-            Self::Expired => "expired",
-            Self::Cancelled => "cancelled",
-            Self::NoShow => "no_show",
-        }
-    }
-
     /// Whether a reservation with this status takes rooms.
     pub const fn takes_rooms(self) -> bool {
         match self {
@@ -171,7 +137,7 @@ impl Status {
 }
 
 /// Who cancelled a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub enum CancelledBy {
     /// The guest, signed in or with the secret link.
     Guest,
@@ -179,15 +145,4 @@ pub enum CancelledBy {
     Hotel,
     /// The OAuth client that made the reservation.
     Partner,
-}
-
-impl CancelledBy {
-    /// The name in REST responses and in the data of templates.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Guest => "guest",
-            Self::Hotel => "hotel",
-            Self::Partner => "partner",
-        }
-    }
 }

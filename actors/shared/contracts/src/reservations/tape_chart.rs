@@ -42,7 +42,9 @@ pub struct TapeChart {
 }
 
 /// Consecutive nights of a confirmed stay in one room, or of a stay of an open option.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("Bar({reservation:?})")]
 pub struct Bar {
     pub reservation: ReservationId,
     /// The version of the reservation.
@@ -63,13 +65,6 @@ pub struct Bar {
     /// The last day of an open option. It gets its room when it is confirmed.
     pub option_until: Option<Date>,
     pub source: super::Source,
-}
-
-impl std::fmt::Debug for Bar {
-    // Personal data is never logged.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Bar").field("reservation", &self.reservation).finish_non_exhaustive()
-    }
 }
 
 /// Reads which rows of a tape chart have changed. Read the rows afterwards, so that they are at least as new as the revision.

@@ -18,7 +18,8 @@ pub struct TimelineEntry {
 }
 
 /// Something that happened to a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum TimelineEvent {
     Held,
     /// The hold was extended, because the bank accepted the card but the payment needs more time.
@@ -78,46 +79,4 @@ pub enum TimelineEvent {
     Offered,
     /// Staff took the cancellation back.
     Reinstated,
-}
-
-impl TimelineEvent {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Held => "held",
-            Self::HoldExtended => "hold_extended",
-            Self::PaymentStarted => "payment_started",
-            Self::PaymentFailed => "payment_failed",
-            Self::Confirmed => "confirmed",
-            Self::Expired => "expired",
-            Self::Cancelled => "cancelled",
-            Self::PaidTooLate => "paid_too_late",
-            Self::Refunded => "refunded",
-            Self::RefundFailed => "refund_failed",
-            Self::Changed => "changed",
-            Self::CheckedIn => "checked_in",
-            Self::CheckedOut => "checked_out",
-            Self::NoShow => "no_show",
-            Self::DepartedEarly => "departed_early",
-            Self::CheckInUndone => "check_in_undone",
-            Self::CheckOutUndone => "check_out_undone",
-            Self::NoShowUndone => "no_show_undone",
-            Self::RoomsTakenAgain => "rooms_taken_again",
-            Self::LinkReplaced => "link_replaced",
-            Self::ChangeHeld => "change_held",
-            Self::ChangeEnded => "change_ended",
-            Self::StayChanged => "stay_changed",
-            Self::PayAtHotel => "pay_at_hotel",
-            Self::PaidLater => "paid_later",
-            Self::CardSaved => "card_saved",
-            Self::PaymentRequested => "payment_requested",
-            Self::RoomCancelled => "room_cancelled",
-            Self::FeesWaived => "fees_waived",
-            Self::RoomAssigned => "room_assigned",
-            Self::Registered => "registered",
-            Self::RevisionNotApplied => "revision_not_applied",
-            Self::Offered => "offered",
-            Self::Reinstated => "reinstated",
-        }
-    }
 }

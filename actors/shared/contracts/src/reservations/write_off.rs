@@ -17,19 +17,6 @@ pub enum WriteOffKind {
     Rounding,
 }
 
-impl WriteOffKind {
-    pub const ALL: [Self; 3] = [Self::BadDebt, Self::BankFee, Self::Rounding];
-
-    /// The name in REST bodies and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::BadDebt => "bad_debt",
-            Self::BankFee => "bank_fee",
-            Self::Rounding => "rounding",
-        }
-    }
-}
-
 /// Writes off a part of a guest's balance, also after a cancellation or an erasure. It needs a recent sign-in, and
 /// [`ReverseLine`](super::ReverseLine) takes it back.
 ///

@@ -57,17 +57,12 @@ impl Photo {
 }
 
 /// A photo in one width.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("PhotoFile({} px, {} bytes)", self.width, self.jpeg.len())]
 pub struct PhotoFile {
     /// In pixels.
     pub width: u16,
     pub jpeg: Vec<u8>,
-}
-
-impl std::fmt::Debug for PhotoFile {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "PhotoFile({} px, {} bytes)", self.width, self.jpeg.len())
-    }
 }
 
 /// Adds a photo after the others. Does nothing if the hotel has it. A logo replaces the earlier one. Returns all photos.

@@ -13,8 +13,9 @@ use crate::scope;
 pub const RECOVERY_CODES: usize = 10;
 
 /// Turns two-step verification on, after the user has typed a code. The sender has verified the password.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = (), route = Route::SINGLE, access = Access::services(&["ui"]))]
+#[debug("EnableSecondFactor({user})")]
 pub struct EnableSecondFactor {
     pub user: UserId,
     /// The secret that the authenticator app has, encrypted with the cluster key.
@@ -23,12 +24,6 @@ pub struct EnableSecondFactor {
     pub step: u64,
     /// Keyed tags of the recovery codes, [`RECOVERY_CODES`] at most.
     pub recovery: Vec<String>,
-}
-
-impl std::fmt::Debug for EnableSecondFactor {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "EnableSecondFactor({})", self.user)
-    }
 }
 
 /// Turns two-step verification off. The sender has verified the password and a code.
@@ -70,17 +65,12 @@ pub struct GetSecondFactor {
 }
 
 /// The second factor of a user.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+#[debug("SecondFactor({recovery_codes} recovery codes)")]
 pub struct SecondFactor {
     /// The secret, encrypted with the cluster key.
     pub secret: String,
     pub enabled_at: Timestamp,
     /// Unused recovery codes.
     pub recovery_codes: u8,
-}
-
-impl std::fmt::Debug for SecondFactor {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "SecondFactor({} recovery codes)", self.recovery_codes)
-    }
 }

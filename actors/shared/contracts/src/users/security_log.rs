@@ -8,17 +8,12 @@ use super::Account;
 use crate::scope;
 
 /// Finds the account of an address. It is a query, so that a typed address never enters the log of a group.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = Option<UserId>, route = Route::SINGLE, access = Access::services(&["auth", "ui"]))]
+// People type passwords into the field for the address, too.
+#[debug("FindUser")]
 pub struct FindUser {
     pub email: String,
-}
-
-impl std::fmt::Debug for FindUser {
-    // People type passwords into the field for the address, too.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("FindUser")
-    }
 }
 
 /// Reads an open account by its id.

@@ -20,10 +20,6 @@ pub enum FiscalFeature {
     Invoices,
 }
 
-impl FiscalFeature {
-    pub const ALL: [Self; 2] = [Self::Cash, Self::Invoices];
-}
-
 impl Hotel {
     /// The rule of its country for a feature.
     pub fn certification(&self, feature: FiscalFeature) -> Certification {

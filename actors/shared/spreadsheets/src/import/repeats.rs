@@ -22,8 +22,6 @@ pub enum RepeatedRows {
 }
 
 impl RepeatedRows {
-    pub const ALL: [Self; 4] = [Self::Rooms, Self::Instalments, Self::Payments, Self::Copies];
-
     pub const fn name(self) -> &'static str {
         match self {
             Self::Rooms => "rooms",

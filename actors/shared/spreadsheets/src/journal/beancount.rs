@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use contracts::reservations::{JournalEntry, JournalPosting};
 
-use super::{Files, booking_number, entry_id};
-use crate::report::decimal;
+use super::{Files, booking_number};
+use render::decimal;
 
 impl Files {
     /// The options, and one transaction with the balances before the first day.
@@ -25,7 +25,7 @@ impl Files {
     pub fn beancount_entries(&mut self, entries: &[JournalEntry]) -> String {
         let mut text = String::new();
         for entry in entries {
-            let id = entry_id(self.hotel.id, entry);
+            let id = entry.id(self.hotel.id);
             let _ = writeln!(text, "\n{} * \"{}\"\n  id: \"{id}\"", entry.date, entry.kind());
             if let Some((reservation, number)) = entry.origin.reservation().zip(booking_number(entry)) {
                 let _ = writeln!(text, "  reservation_id: \"{reservation}\"\n  booking_number: \"{number}\"");

@@ -18,8 +18,8 @@ use domain::{Date, DatevVat, Hotel, Percent, TaxKind};
 use language::{Language, Locale};
 use protocol::Timestamp;
 
-use super::{Files, Unfit, account_title, booking_number, entry_id, kind_title};
-use crate::report::decimal;
+use super::{Files, Unfit, account_title, booking_number, kind_title};
+use render::decimal;
 
 const GERMAN: Locale = Locale { language: Language::German, american: false };
 
@@ -138,7 +138,7 @@ impl Files {
             Origin::Sale(number) => format!("V{number}"),
             // An opening balance has no number in the cash book.
             Origin::CashBook(number) if number > 0 => number.to_string(),
-            _ => booking_number(entry).unwrap_or_else(|| entry_id(self.hotel.id, entry)),
+            _ => booking_number(entry).unwrap_or_else(|| entry.id(self.hotel.id)),
         };
         for index in posted().filter(|index| accounts[*index].datev.number != contra.datev.number) {
             let Account { number, vat, title } = &accounts[index].datev;
@@ -301,12 +301,8 @@ fn posting_text(text: &str) -> String {
 
 /// A question mark for a character that the encoding lacks.
 fn windows_1252(letter: char) -> u8 {
-    /// From 0x80 on, with a space for each unused byte.
-    const UPPER: &str = "€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ";
-    match u8::try_from(letter) {
-        Ok(byte) if !(0x80..0xa0).contains(&byte) => byte,
-        _ => {
-            (0x80..0xa0).zip(UPPER.chars()).find(|(_, known)| *known == letter).map_or(b'?', |(byte, _)| byte)
-        }
+    match *encoding_rs::WINDOWS_1252.encode(letter.encode_utf8(&mut [0; 4])).0 {
+        [byte] => byte,
+        _ => b'?',
     }
 }

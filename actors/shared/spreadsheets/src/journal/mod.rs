@@ -14,20 +14,14 @@ use std::sync::{Arc, LazyLock};
 use contracts::reservations::{
     BookingNumber, BooksStatus, JournalEntry, JournalPosting, LedgerAccount, Nights,
 };
-use domain::{CompanyId, Currency, Date, Hotel, HotelId, Percent};
+use domain::{CompanyId, Currency, Date, Hotel, Percent};
 use language::{Catalogue, Language, Locale};
-use protocol::codec;
 
 pub use self::accounts::{account_title, accounts_of};
 pub use self::datev::Batch;
 
 static MESSAGES: LazyLock<Catalogue> =
     LazyLock::new(|| Catalogue::new(language::files!(staff, "../../locales/journal/", ".ftl")));
-
-/// The id of an entry. It follows from its place in the journal, so it is the same in each response and file.
-pub fn entry_id(hotel: HotelId, entry: &JournalEntry) -> String {
-    format!("{:032x}", codec::hash128(&[&codec::encode(&(hotel, entry.position()))]))
-}
 
 /// A [kind](JournalEntry::kind) of entries, for people.
 pub fn kind_title(locale: Locale, kind: &str) -> String {

@@ -5,7 +5,7 @@ use contracts::reservations::{BookingNumber, CashEntry, Invoice, ListedAdjustmen
 
 use super::Files;
 use crate::formula::harmless;
-use crate::report::decimal;
+use render::decimal;
 
 impl Files {
     /// The first line of the list of invoices.
@@ -85,7 +85,7 @@ impl Files {
             listed.position.date.to_string(),
             person.map(harmless).unwrap_or_default(),
             harmless(&own.by),
-            super::kind_title(self.locale, own.kind.as_str()),
+            super::kind_title(self.locale, own.kind.into_str()),
             listed.origin.reservation().map(|id| BookingNumber::from(id).to_string()).unwrap_or_default(),
             company.map(|name| harmless(name)).unwrap_or_default(),
             own.reason.as_deref().map(harmless).unwrap_or_default(),

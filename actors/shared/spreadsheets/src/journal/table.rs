@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use contracts::reservations::{JournalEntry, JournalPosting};
 use domain::Percent;
 
-use super::{Files, MESSAGES, account_title, booking_number, entry_id, kind_title};
+use super::{Files, MESSAGES, account_title, booking_number, kind_title};
 use crate::formula::harmless;
-use crate::report::decimal;
+use render::decimal;
 
 /// The headings of [`Files::cells`].
 const ACCOUNT: [&str; 5] = ["account", "title", "number", "rate", "party"];
@@ -26,7 +26,7 @@ impl Files {
         for entry in entries {
             let own = [
                 entry.date.to_string(),
-                entry_id(self.hotel.id, entry),
+                entry.id(self.hotel.id),
                 kind_title(self.locale, entry.kind()),
                 booking_number(entry).unwrap_or_default(),
             ];

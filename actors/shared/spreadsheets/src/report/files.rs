@@ -6,9 +6,10 @@ use language::Locale;
 use serde_json::{Value, json};
 
 use super::{COLUMNS, Figure, Row, Subject, Table};
-use super::{decimal, figures, keys, status, table, tables, word};
+use super::{figures, keys, status, table, tables, word};
 use crate::formula::harmless;
 use crate::minor_digits;
+use render::decimal;
 
 /// So many columns of figures fit on a page beside the names, without breaking a word or a date.
 const PAGE_FIGURES_MAX: usize = 4;

@@ -22,6 +22,7 @@ desk-company-unsettled = Noch nicht abgerechnete Buchungen ergeben nach Abzug de
 desk-company-bookings = Buchungen
 desk-company-bookings-hint = Die beendeten Aufenthalte ergeben { $amount }. Ein negativer Betrag ist Provision, die Sie schulden.
 desk-company-booking-item = { $number }, bis { $date }: { $collected } abzüglich { $commission } Provision = { $net }
+desk-company-other-total = Es wurde nichts ausgestellt, weil die Rechnung eine andere Summe hat als angezeigt. Prüfen Sie sie, und stellen Sie sie erneut aus.
 desk-company-payout-hint = Der Betrag auf Ihrem Kontoauszug. Lassen Sie ihn leer, wenn noch kein Geld geflossen ist.
 desk-company-we-paid = Wir haben diesen Betrag als Provision gezahlt
 desk-company-all-settled = Alle Buchungen sind abgerechnet.
@@ -48,6 +49,7 @@ desk-company-invoice-booking = Diese Buchung jetzt abrechnen
 desk-company-invoice-cancelled = Die Stornorechnung { $number } hebt die Rechnung auf. Ihre Leistungen lassen sich neu abrechnen.
 desk-company-invoice-full = Die Rechnung { $number } ist ausgestellt und voll. Stellen Sie für die übrigen Buchungen eine weitere aus.
 desk-company-invoice-issued = Die Rechnung { $number } ist ausgestellt.
+desk-company-invoice-total = Summe dieser Rechnung
 desk-company-keep-excess = Eine Überzahlung als Guthaben für die nächste Rechnung stehen lassen
 desk-company-leave-open = Offen lassen
 desk-company-list-full = Die Liste ist voll. Sie zeigt die frühesten Posten, und es kann weitere geben.

@@ -22,6 +22,7 @@ desk-company-unsettled = Bookings that are not settled yet come to { $amount }, 
 desk-company-bookings = Bookings
 desk-company-bookings-hint = The stays that are over come to { $amount }. A negative amount is commission that you owe.
 desk-company-booking-item = { $number }, until { $date }: { $collected } less { $commission } commission = { $net }
+desk-company-other-total = Nothing was issued, because the invoice has another total than the one you saw. Check it, and issue it again.
 desk-company-payout-hint = The amount on your bank statement. Leave it empty if no money has moved yet.
 desk-company-we-paid = We have paid this amount as commission
 desk-company-all-settled = All bookings are settled.
@@ -48,6 +49,7 @@ desk-company-invoice-booking = Invoice this booking now
 desk-company-invoice-cancelled = Credit note { $number } has cancelled the invoice. Its charges can be invoiced again.
 desk-company-invoice-full = Invoice { $number } is issued and full. Issue another one for the remaining bookings.
 desk-company-invoice-issued = Invoice { $number } is issued.
+desk-company-invoice-total = Total of this invoice
 desk-company-keep-excess = Keep any excess as credit for the next invoice
 desk-company-leave-open = Leave it open
 desk-company-list-full = The list is full. It has the earliest items, and there may be more.

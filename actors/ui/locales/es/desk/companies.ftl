@@ -20,6 +20,7 @@ desk-company-unsettled = Las reservas sin liquidar suman { $amount }, descontada
 desk-company-bookings = Reservas
 desk-company-bookings-hint = Las estancias terminadas suman { $amount }. Un importe negativo es comisión que usted debe.
 desk-company-booking-item = { $number }, hasta el { $date }: { $collected } menos { $commission } de comisión = { $net }
+desk-company-other-total = No se ha emitido nada, porque el total de la factura no es el que se mostraba. Revíselo y vuelva a emitirla.
 desk-company-payout-hint = El importe de su extracto bancario. Déjelo vacío si aún no se ha movido dinero.
 desk-company-we-paid = Hemos pagado este importe como comisión
 desk-company-all-settled = Todas las reservas están liquidadas.
@@ -46,6 +47,7 @@ desk-company-invoice-booking = Facturar ahora esta reserva
 desk-company-invoice-cancelled = La rectificativa { $number } ha anulado la factura. Sus cargos se pueden volver a facturar.
 desk-company-invoice-full = La factura { $number } se ha emitido y está llena. Emita otra para las reservas restantes.
 desk-company-invoice-issued = Se ha emitido la factura { $number }.
+desk-company-invoice-total = Total de esta factura
 desk-company-keep-excess = Dejar el exceso como saldo a favor para la próxima factura
 desk-company-leave-open = Dejar pendiente
 desk-company-list-full = La lista está llena. Contiene las partidas más antiguas y puede haber más.

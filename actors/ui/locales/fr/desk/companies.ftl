@@ -20,6 +20,7 @@ desk-company-unsettled = Les réservations non soldées s’élèvent à { $amou
 desk-company-bookings = Réservations
 desk-company-bookings-hint = Les séjours terminés s’élèvent à { $amount }. Un montant négatif est une commission que vous devez.
 desk-company-booking-item = { $number }, jusqu’au { $date } : { $collected } moins { $commission } de commission = { $net }
+desk-company-other-total = Rien n’a été émis, car le total de la facture diffère de celui qui était affiché. Vérifiez-le, puis émettez-la de nouveau.
 desk-company-payout-hint = Le montant de votre relevé bancaire. Laissez vide si rien n’a encore été versé.
 desk-company-we-paid = Nous avons versé ce montant comme commission
 desk-company-all-settled = Toutes les réservations sont soldées.
@@ -46,6 +47,7 @@ desk-company-invoice-booking = Facturer cette réservation
 desk-company-invoice-cancelled = L’avoir { $number } a annulé la facture. Ses prestations peuvent être refacturées.
 desk-company-invoice-full = La facture { $number } est émise, et pleine. Émettez-en une autre pour les réservations restantes.
 desk-company-invoice-issued = La facture { $number } est émise.
+desk-company-invoice-total = Total de cette facture
 desk-company-keep-excess = Garder le trop-perçu en crédit pour la prochaine facture
 desk-company-leave-open = Laisser dû
 desk-company-list-full = La liste est pleine. Elle contient les éléments les plus anciens, et il peut y en avoir d’autres.

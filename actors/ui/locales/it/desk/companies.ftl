@@ -20,6 +20,7 @@ desk-company-unsettled = Le prenotazioni non ancora liquidate ammontano a { $amo
 desk-company-bookings = Prenotazioni
 desk-company-bookings-hint = I soggiorni conclusi ammontano a { $amount }. Un importo negativo è una commissione dovuta da lei.
 desk-company-booking-item = { $number }, fino a { $date }: { $collected } meno { $commission } di commissione = { $net }
+desk-company-other-total = Non è stato emesso nulla, perché il totale della fattura è diverso da quello mostrato. Lo controlli e la emetta di nuovo.
 desk-company-payout-hint = L’importo sul suo estratto conto bancario. Lasci vuoto se non c’è ancora stato alcun movimento.
 desk-company-we-paid = Abbiamo pagato questo importo come commissione
 desk-company-all-settled = Tutte le prenotazioni sono liquidate.
@@ -46,6 +47,7 @@ desk-company-invoice-booking = Fattura ora la prenotazione
 desk-company-invoice-cancelled = La nota di credito { $number } ha stornato la fattura. Gli addebiti si possono fatturare di nuovo.
 desk-company-invoice-full = La fattura { $number } è emessa ed è piena. Ne emetta un’altra per le prenotazioni restanti.
 desk-company-invoice-issued = La fattura { $number } è emessa.
+desk-company-invoice-total = Totale di questa fattura
 desk-company-keep-excess = Tieni l’eccedenza come credito per la prossima fattura
 desk-company-leave-open = Lascia aperto
 desk-company-list-full = L’elenco è pieno. Contiene le partite più vecchie e potrebbero essercene altre.

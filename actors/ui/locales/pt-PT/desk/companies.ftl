@@ -20,6 +20,7 @@ desk-company-unsettled = As reservas por liquidar somam { $amount }, após comis
 desk-company-bookings = Reservas
 desk-company-bookings-hint = As estadias terminadas somam { $amount }. Um valor negativo é comissão que o hotel deve.
 desk-company-booking-item = { $number }, até { $date }: { $collected } menos { $commission } de comissão = { $net }
+desk-company-other-total = Nada foi emitido, porque o total da fatura é diferente do que foi mostrado. Verifique-o e emita-a de novo.
 desk-company-payout-hint = O valor no seu extrato bancário. Deixe em branco se ainda não foi movimentado dinheiro.
 desk-company-we-paid = Pagámos este valor como comissão
 desk-company-all-settled = Todas as reservas estão liquidadas.
@@ -46,6 +47,7 @@ desk-company-invoice-booking = Faturar esta reserva agora
 desk-company-invoice-cancelled = A nota de crédito { $number } anulou a fatura. Os encargos podem ser faturados de novo.
 desk-company-invoice-full = A fatura { $number } foi emitida e atingiu o limite de linhas. Emita outra para as restantes reservas.
 desk-company-invoice-issued = Foi emitida a fatura { $number }.
+desk-company-invoice-total = Total desta fatura
 desk-company-keep-excess = Manter o excedente como crédito para a próxima fatura
 desk-company-leave-open = Deixar pendente
 desk-company-list-full = A lista está cheia. Mostra os itens mais antigos, e pode haver mais.

@@ -63,7 +63,7 @@ pub(super) fn view(
     let written = reservation.correspondence.messages.iter().cloned().map(|message| {
         let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
         let title = Some(subject).filter(|subject| !subject.is_empty()).or_else(|| invoice.clone());
-        let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.as_str() };
+        let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.into_str() };
         (at, title.unwrap_or_else(|| text!(locale, "desk-mail-text")), Some(written))
     });
     let others = automatic(context, reservation, payments).into_iter().chain(documents(context, reservation));

@@ -223,7 +223,7 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
         ExternalAmount::PaidBackInCash => ("desk-pay-back-in-cash", "desk-pay-back-hint"),
         ExternalAmount::PaidBackByTransfer => ("desk-pay-back-by-transfer", "desk-pay-back-hint"),
     };
-    let kind = kind.as_str();
+    let kind = kind.path_segment();
     let mut form = Form::showing(bill.context, NewAmount { amount });
     bill.tab.restore(bill.context, kind, &mut form);
     Some(ExternalForm {
@@ -264,7 +264,7 @@ pub(in crate::desk) async fn post_line(
             (waiver.submitted(&context, &fields)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver)
         }
         name => {
-            let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.as_str() == name);
+            let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.path_segment() == name);
             let kind = kind.ok_or(PageError::NotFound)?;
             let new = corrected.submitted(&context, &fields)?;
             (new.map(|NewAmount { amount }| (None, NewLine::External { kind, amount })), &mut *corrected)

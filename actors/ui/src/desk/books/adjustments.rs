@@ -106,7 +106,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             let total = |total: &AdjustmentTotal| PersonTotal {
                 by: total.by.clone(),
                 person: person(&total.by),
-                kind: kind_title(locale, total.kind.as_str()),
+                kind: kind_title(locale, total.kind.into_str()),
                 count: total.count,
                 amount: money(total.amount),
             };
@@ -118,7 +118,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 AdjustmentRow {
                     date: format::day(locale, listed.position.date),
                     person: person(by),
-                    kind: kind_title(locale, kind.as_str()),
+                    kind: kind_title(locale, kind.into_str()),
                     link: link(&context, &desk, listed),
                     note: price.or_else(|| reason.clone()),
                     amount: money(*amount),

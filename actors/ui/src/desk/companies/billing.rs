@@ -24,6 +24,7 @@ struct InvoicePage {
     is_bill: bool,
     /// Whether the company may have more bookings without an invoice than were read.
     is_full: bool,
+    /// That of the invoice that the form would issue.
     total: String,
 }
 
@@ -54,13 +55,19 @@ pub(in crate::desk) async fn invoice(
     if !context.is_posted() && fields.has("until") {
         form.read(&fields).ok_or(PageError::BadRequest)?;
     }
-    if let Some(CompanyInvoiceCreate { until, reservation_id: reservation }) =
-        form.submitted(&context, &fields)?
-    {
-        let letterhead = guest_texts::brand(context.client(), &context.anonymous(), hotel).await.to_string();
-        let is_test = context.site.dependencies.bank.mode.is_test();
-        let command = InvoiceCompany { hotel, company, until, reservation, is_test, letterhead };
-        if let Some(status) = form.send(&context, &desk.call, command).await? {
+    let is_submitted = form.submitted(&context, &fields)?.is_some();
+    let CompanyInvoiceCreate { until, reservation_id: reservation } = form.value;
+    let letterhead = guest_texts::brand(context.client(), &context.anonymous(), hotel).await.to_string();
+    let is_test = context.site.dependencies.bank.mode.is_test();
+    let command = InvoiceCompany { hotel, company, until, reservation, is_test, letterhead };
+    let total = context.preview(&desk.call, command.clone()).await?.ok().map(|one| one.invoice.content.total);
+    form.set_version(total.unwrap_or(0));
+    if is_submitted {
+        // An invoice is final, so it is issued only with the total that was on the page.
+        if total.zip(form.opened_with::<i64>()).is_some_and(|(total, shown)| total != shown) {
+            form.conflict();
+            form.fail(text!(locale, "desk-company-other-total"), "");
+        } else if let Some(status) = form.send(&context, &desk.call, command).await? {
             let content = status.invoice.content;
             let (path, tone, message) = if content.has_more {
                 let message = text!(locale, "desk-company-invoice-full", number = content.number);
@@ -93,10 +100,6 @@ pub(in crate::desk) async fn invoice(
         to: format::day(locale, end(one).unwrap_or(one.dates.1)),
         amount: format::amount(locale, one.amount, account.currency),
     };
-    let sum: i64 = match form.value.reservation_id {
-        Some(_) => listed.iter().map(|one| one.amount).sum(),
-        None => account.uninvoiced_total,
-    };
     let page = InvoicePage {
         href: href(&desk, company),
         form: form.view(),
@@ -104,7 +107,7 @@ pub(in crate::desk) async fn invoice(
         has_tax_number: desk.hotel.vat_id.is_some() || desk.hotel.invoicing.disabled,
         is_bill: desk.hotel.invoicing.disabled,
         is_full: account.uninvoiced.len() == INVOICED_BOOKINGS_MAX,
-        total: format::amount(locale, sum, account.currency),
+        total: format::amount(locale, total.unwrap_or(0), account.currency),
     };
     let title = format!("{} · {}", text!(locale, "desk-new-invoice"), found.details.name);
     desk.show(&mut context, Section::Companies, &title, &page)

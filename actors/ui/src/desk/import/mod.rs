@@ -99,7 +99,9 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
     let summary = import::run(context.client(), &call, &desk.hotel, &layout, &mut sent, mode).await?;
     if mode == Mode::Import && summary.errors.is_empty() {
-        let reservations = text!(locale, "desk-count-reservations", reservations = summary.created);
+        // If the form is posted twice, the second import finds the reservations of the first.
+        let count = summary.created + summary.unchanged;
+        let reservations = text!(locale, "desk-count-reservations", reservations = count);
         let (tone, warning) = match summary.overbooked.is_empty() {
             true => ("", String::new()),
             false => ("heed", format!(" {}", text!(locale, "desk-import-overbooked"))),

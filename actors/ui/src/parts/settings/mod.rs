@@ -183,10 +183,10 @@ impl SettingsRequest<'_> {
         });
         Outcome::Shown(Box::new(Settings {
             title: text!(self.context.locale, title),
-            table: self.table.as_str(),
+            table: self.table.into_str(),
             action: self.context.path().to_owned(),
             previews: previews.collect(),
-            mode: dependencies.bank.mode.as_str(),
+            mode: dependencies.bank.mode.into_str(),
             webhook_url: format!("{}/v1/webhooks/stripe", dependencies.public_url),
             form,
             state,
@@ -216,7 +216,7 @@ fn passed_text(locale: Locale, passed: &Passed, recipient: &str) -> String {
     match passed {
         Passed::MailInFiles => text!(locale, "setup-passed-inbox"),
         Passed::MailSent => text!(locale, "setup-passed-mail", recipient = recipient),
-        Passed::Bank(mode) => text!(locale, "setup-passed-bank", mode = mode.as_str()),
+        Passed::Bank(mode) => text!(locale, "setup-passed-bank", mode = mode.into_str()),
         Passed::Target(address) => text!(locale, "setup-passed-target", address = address.as_str()),
         Passed::Heartbeat => text!(locale, "setup-passed-heartbeat"),
         Passed::NoHeartbeat => text!(locale, "setup-passed-no-heartbeat"),

@@ -44,6 +44,8 @@ pub(crate) struct Context {
 }
 
 /// Runs the control loop: see the module.
+#[derive(derive_more::Debug)]
+#[debug("Reconciler")]
 pub struct Reconciler {
     context: Context,
     changes: ChangeNotifier,
@@ -100,11 +102,5 @@ impl Reconciler {
             let _ = timeout(options.resync_every, wait).await;
             sleep_until(next).await;
         }
-    }
-}
-
-impl std::fmt::Debug for Reconciler {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Reconciler")
     }
 }

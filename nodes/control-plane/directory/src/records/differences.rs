@@ -10,7 +10,8 @@ use super::Settings;
 use crate::SERVICE;
 
 /// A setting with two values.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{}: {} → {}", self.setting, self.from, self.to)]
 pub struct Difference {
     pub setting: Setting,
     /// The current value.
@@ -38,12 +39,6 @@ pub enum SettingValue {
     Labels(BTreeSet<String>),
     /// Services, sorted.
     Services(BTreeSet<String>),
-}
-
-impl fmt::Display for Difference {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {} → {}", self.setting, self.from, self.to)
-    }
 }
 
 impl fmt::Display for Setting {

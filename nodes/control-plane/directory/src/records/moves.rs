@@ -9,14 +9,22 @@ use serde::{Deserialize, Serialize};
 use super::{Imbalance, ReplicaLocation};
 
 /// A move's id: `mov_17`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default)]
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    Default,
+    derive_more::Display,
+)]
+#[display("mov_{_0}")]
 pub struct MoveId(pub u64);
-
-impl fmt::Display for MoveId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "mov_{}", self.0)
-    }
-}
 
 /// The text is not a move's id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]

@@ -34,15 +34,10 @@ pub use typed::{Missing, Partial};
 use wire::CallKind;
 
 /// Calls services. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Client")]
 pub struct Client {
     placement: Arc<dyn Placement>,
-}
-
-impl std::fmt::Debug for Client {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Client")
-    }
 }
 
 impl Client {

@@ -12,6 +12,8 @@ use super::call::{Attempt, Call};
 use super::command::EncodedCommand;
 use super::failure::{Failure, Unavailable, Why};
 
+type Previewed<C> = Result<Preview<<C as Contract>::Reply>, Failure<<C as Contract>::Refusal>>;
+
 /// A group with a replica on this node, by the types of its contract.
 pub trait GroupHandle<C: Contract>: Send + Sync {
     /// Has a command applied: once, however often it comes under the id of `attempt` or under the call's key.
@@ -30,11 +32,7 @@ pub trait GroupHandle<C: Contract>: Send + Sync {
     ) -> BoxFuture<'a, Result<C::Answer, Failure<C::Refusal>>>;
 
     /// See [`Client::preview`](super::Client::preview). Only contracts with previews need it.
-    fn preview<'a>(
-        &'a self,
-        _call: &'a Call,
-        _command: C::Command,
-    ) -> BoxFuture<'a, Result<Preview<C::Reply>, Failure<C::Refusal>>> {
+    fn preview<'a>(&'a self, _call: &'a Call, _command: C::Command) -> BoxFuture<'a, Previewed<C>> {
         Box::pin(std::future::ready(Err(Failure::Forbidden(Vec::new()))))
     }
 }

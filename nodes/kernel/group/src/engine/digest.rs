@@ -14,16 +14,11 @@ use crate::turn_rows::Overlay;
 const REMEMBERED_MAX: usize = 16_384;
 
 /// The digest after a number of turns. Refused turns do not count.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{:016x} after {} turns", self.hash, self.turns)]
 pub struct Digest {
     pub turns: u64,
     pub hash: u64,
-}
-
-impl std::fmt::Display for Digest {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{:016x} after {} turns", self.hash, self.turns)
-    }
 }
 
 impl Digest {

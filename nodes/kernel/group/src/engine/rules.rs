@@ -35,18 +35,13 @@ pub const RELEASE: &str = env!("CARGO_PKG_VERSION");
 const ENGINE_RULES: u32 = 2;
 
 /// The number of a set of rules, written `ENGINE.SERVICE`. The default is that of a new group, which has no rules yet.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{}.{}", self.engine, self.service)]
 pub struct Version {
     /// The number of the engine's rules.
     pub engine: u32,
     /// [`Service::RULES`].
     pub service: u32,
-}
-
-impl std::fmt::Display for Version {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}.{}", self.engine, self.service)
-    }
 }
 
 impl Version {

@@ -370,7 +370,9 @@ impl Transport for TestTransport {
             if let Some(fault @ (Fault::Unsent | Fault::Busy | Fault::LoseCall | Fault::Silent)) = next {
                 let attempt = match request.kind {
                     CallKind::Command { attempt, .. } => attempt,
-                    CallKind::Query | CallKind::Deliver => Attempt { id: 0, repeat: false },
+                    CallKind::Query | CallKind::Deliver | CallKind::Preview => {
+                        Attempt { id: 0, repeat: false }
+                    }
                 };
                 let _ = self.0.arrive::<()>(node, attempt, false);
                 match fault {
@@ -392,6 +394,7 @@ impl Transport for TestTransport {
                     &request.command().expect("a command"),
                 )),
                 CallKind::Query => codec::encode(&self.0.answer(node, request.payload().expect("a query"))),
+                CallKind::Preview => unreachable!("no command of the adder has a preview"),
                 CallKind::Deliver => {
                     codec::encode(&self.0.deliver(node, &request.payload().expect("a delivery")))
                 }

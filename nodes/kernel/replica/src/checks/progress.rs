@@ -1,7 +1,6 @@
 //! The checks of a node's groups: their ids, their progress, and their results.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::fmt;
 use std::str::FromStr;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -14,19 +13,14 @@ use super::compare::GroupCheck;
 const KEPT_MAX: usize = 8;
 
 /// Identifies a check, so that it can be followed from any node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("{_0:032x}")]
 pub struct CheckId(u128);
 
 impl CheckId {
     /// A new id.
     pub fn random() -> Self {
         Self(rand::random())
-    }
-}
-
-impl fmt::Display for CheckId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:032x}", self.0)
     }
 }
 

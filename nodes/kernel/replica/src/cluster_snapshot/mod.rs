@@ -73,6 +73,8 @@ pub enum SnapshotError {
 }
 
 /// The pinned states of groups, all as of the same time. Dropping it releases the pins.
+#[derive(derive_more::Debug)]
+#[debug("ClusterSnapshot of {} groups", self.groups.len())]
 pub struct ClusterSnapshot {
     coordinator: Arc<Coordinator>,
     groups: BTreeMap<String, Pinned>,
@@ -94,12 +96,6 @@ enum Extent {
     States,
     /// See [`Cut`].
     Positions,
-}
-
-impl std::fmt::Debug for ClusterSnapshot {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "ClusterSnapshot of {} groups", self.groups.len())
-    }
 }
 
 impl ClusterSnapshot {

@@ -24,8 +24,8 @@ impl Node {
         };
         match result {
             _ if !changed => return,
-            Ok(()) => tracing::warn!(check = check.as_str(), "a health check passes again"),
-            Err(why) => tracing::error!(check = check.as_str(), why, "a health check fails"),
+            Ok(()) => tracing::warn!(check = check.into_str(), "a health check passes again"),
+            Err(why) => tracing::error!(check = check.into_str(), why, "a health check fails"),
         }
         self.changes.notify();
     }

@@ -32,16 +32,12 @@ pub(super) struct LastFlush {
     pub tally: Tally,
 }
 
+#[derive(derive_more::Debug)]
+#[debug("Finished({})", self.path.display())]
 pub(super) struct Finished {
     rows: Keyspace,
     db: fjall::Database,
     path: PathBuf,
-}
-
-impl std::fmt::Debug for Finished {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Finished({})", self.path.display())
-    }
 }
 
 impl Drop for Finished {

@@ -102,6 +102,8 @@ pub struct Chunk {
 }
 
 /// The shared log of a node. See the module documentation.
+#[derive(derive_more::Debug)]
+#[debug("NodeLog({:?})", self.stats())]
 pub struct NodeLog {
     shared: Arc<Shared>,
     flusher: Mutex<Option<JoinHandle<()>>>,
@@ -109,12 +111,6 @@ pub struct NodeLog {
     steps: Option<Mutex<Flusher>>,
     /// Serializes reopening and vacuuming.
     reopening: Mutex<()>,
-}
-
-impl std::fmt::Debug for NodeLog {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "NodeLog({:?})", self.stats())
-    }
 }
 
 pub(crate) struct Shared {

@@ -204,15 +204,11 @@ impl LogStorage for MemoryLogStorage {
 
 /// For crash tests: keeps rows in memory until [`LogStorage::sync`], so that `kill -9` loses unsynced writes.
 /// (Otherwise the page cache would preserve a killed process's writes.)
+#[derive(derive_more::Debug)]
+#[debug("UnsyncedLogStorage")]
 pub struct UnsyncedLogStorage {
     inner: Arc<dyn LogStorage>,
     pending: Mutex<BTreeMap<u64, Vec<u8>>>,
-}
-
-impl std::fmt::Debug for UnsyncedLogStorage {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("UnsyncedLogStorage")
-    }
 }
 
 impl UnsyncedLogStorage {

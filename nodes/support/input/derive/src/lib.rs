@@ -165,14 +165,23 @@ fn choice(this: &Ident, options: &Options, data: &DataEnum) -> syn::Result<Token
         values.push(Options::of(&variant.attrs)?.name.unwrap_or_else(|| snake_case(&variant.ident)));
     }
     let name = options.name.clone().unwrap_or_else(|| this.to_string());
-    let doc = &options.doc;
+    let (doc, count) = (&options.doc, variants.len());
     Ok(quote! {
+        #[allow(dead_code)]
+        impl #this {
+            /// Every choice, in the order of the declaration.
+            pub const ALL: [Self; #count] = [#(Self::#variants),*];
+
+            /// The name in JSON, forms and files.
+            pub const fn as_str(self) -> &'static str { match self { #(Self::#variants => #values),* } }
+        }
+
         impl ::input::Input for #this {
             fn shape() -> ::input::Shape { ::input::Shape::Choice { name: #name, doc: #doc, values: &[#(#values),*] } }
             fn read(value: &::input::Value, faults: &mut ::input::Faults) -> Self {
-                [#(Self::#variants),*][::input::choice(&[#(#values),*], value, faults)]
+                Self::ALL[::input::choice(&[#(#values),*], value, faults)]
             }
-            fn write(value: &Self) -> ::input::Value { match value { #(Self::#variants => #values.into()),* } }
+            fn write(value: &Self) -> ::input::Value { value.as_str().into() }
             fn blank() -> Self { Self::#first }
         }
     })

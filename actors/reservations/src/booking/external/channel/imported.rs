@@ -20,13 +20,15 @@ use crate::frame::zone;
 pub(crate) fn complete(
     turn: &mut Turn<'_>,
     hotel: &Hotel,
-    mut found: Reservation,
+    mut reservation: Reservation,
     row: &ExternalReservation,
 ) -> RecordOutcome {
-    let Some(stay) = found.stays.iter().find(|stay| stay.is_external) else { return RecordOutcome::Differs };
-    let id = found.id;
-    let desk = base::stay(&found, stay);
-    let mut record = base::of(&found);
+    let Some(stay) = reservation.stays.iter().find(|stay| stay.is_external) else {
+        return RecordOutcome::Differs;
+    };
+    let id = reservation.id;
+    let desk = base::stay(&reservation, stay);
+    let mut record = base::of(&reservation);
     let request = ApplyChannelBooking {
         hotel: hotel.id,
         message: ChannelMessageId(0),
@@ -37,7 +39,7 @@ pub(crate) fn complete(
     };
     // The message repeats the front desk's values. Making them the base avoids a conflict.
     record.stays = vec![desk];
-    found.origin.portal = Some(Box::new(record));
+    reservation.origin.portal = Some(Box::new(record));
     let mut revision = Revision {
         request: &request,
         recorder: Recorder::new(turn, hotel),
@@ -48,19 +50,21 @@ pub(crate) fn complete(
     let Some(part) = revision.parts(true, Vec::new()).into_iter().flatten().next() else {
         return RecordOutcome::Differs;
     };
-    if revision.revise(turn, found, request.booking.id.clone(), part).is_err() {
+    if revision.revise(turn, reservation, request.booking.id.clone(), part).is_err() {
         return RecordOutcome::Differs;
     }
-    let Some(mut found) = find(turn, id).filter(|found| !found.origin.source.is_provisional()) else {
+    let Some(mut reservation) =
+        find(turn, id).filter(|reservation| !reservation.origin.source.is_provisional())
+    else {
         return RecordOutcome::Differs;
     };
     // The desk may have recorded the same payment.
-    let paid = (row.paid - found.paid()).min(found.due_from_guest());
+    let paid = (row.paid - reservation.paid()).min(reservation.due_from_guest());
     let posting = revision.recorder.posting;
-    if let Some(record) = found.origin.portal.as_mut().filter(|_| paid > 0) {
-        posting.paid_elsewhere(&mut found.folio, paid);
+    if let Some(record) = reservation.origin.portal.as_mut().filter(|_| paid > 0) {
+        posting.paid_elsewhere(&mut reservation.folio, paid);
         (record.was_imported, record.money.was_listed_apart) = (true, row.details.collected > 0);
-        save(turn, found, posting.now);
+        save(turn, reservation, posting.now);
     }
     RecordOutcome::Completed
 }

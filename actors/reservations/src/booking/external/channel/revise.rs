@@ -129,7 +129,7 @@ impl Revision<'_> {
                 }
             }
         } else if is_confirmed && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn) {
-            self.follow_unseen_fee(&mut reservation, &mut record, part.fee, plan.is_too_late);
+            self.take_unseen_fee(&mut reservation, &mut record, part.fee, plan.is_too_late);
         }
         // The portal collects what it states, even if the change of its rooms comes too late or waits for staff.
         let has_new_fee = record.cancellation_fee != stated_before;
@@ -144,7 +144,7 @@ impl Revision<'_> {
         money::state_paid(posting, &mut reservation, &mut record, part.paid);
         let stays = record.stays.iter().map(|stay| stay.number).collect::<Vec<_>>();
         reservation.origin.portal = Some(Box::new(record));
-        posting.follow_portal(&mut reservation);
+        posting.fit_transfer_to_portal(&mut reservation);
         if reservation.folio != before.folio {
             posting.withhold_overpayment(&mut reservation, &before.totals_by_payer());
         }
@@ -168,7 +168,7 @@ impl Revision<'_> {
     }
 
     /// Takes the fee of a message that has dropped none of the reservation's rooms.
-    fn follow_unseen_fee(
+    fn take_unseen_fee(
         &self,
         reservation: &mut Reservation,
         record: &mut PortalRecord,
@@ -227,7 +227,7 @@ impl Revision<'_> {
                     let today = self.recorder.posting.today;
                     let has_tax = plan.base[index].tourist_tax > 0;
                     retax::keep_closed_nights(&mut quote, found, stay, self.recorder.hotel, today, has_tax);
-                    retax::follow_prices(&mut plan.base[index], &quoted, &quote);
+                    retax::record_portal_prices(&mut plan.base[index], &quoted, &quote);
                 }
             } else {
                 (quote.part_number, next_part) = (next_part, next_part.wrapping_add(1));

@@ -58,9 +58,9 @@ fn exceeds_price(fee: Money, reservation: &Reservation) -> bool {
 
 impl Revision<'_> {
     /// Whether the message ends a request that only staff or a file had taken for a booking, or repeats that. Its price is then no fee.
-    pub(super) fn declines(&self, found: &Reservation) -> bool {
+    pub(super) fn declines(&self, reservation: &Reservation) -> bool {
         let decisions = &self.request.decisions;
-        let is_unconfirmed = found.origin.portal.as_ref().is_none_or(|record| {
+        let is_unconfirmed = reservation.origin.portal.as_ref().is_none_or(|record| {
             record.owner.is_none() || (record.stays.is_empty() && record.cancellation_fee.is_none())
         });
         self.request.booking.is_cancelled()

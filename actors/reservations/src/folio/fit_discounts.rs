@@ -1,4 +1,4 @@
-//! Discounts follow their charges. Every posting that reverses charges calls [`Posting::follow_charges`], so a standing discount
+//! Discounts follow their charges. Every posting that reverses charges calls [`Posting::fit_discounts`], so a standing discount
 //! reduces only standing lines.
 //!
 //! A discount has a share of each of its lines. A share passes to the line that replaces its own, or lapses. For example, 30 off three
@@ -44,28 +44,28 @@ struct Charges<'a> {
 
 impl Posting {
     /// Fits the discounts to the charges, after the postings that follow the first `since` lines.
-    pub(super) fn follow_charges(self, reservation: &mut Reservation, since: usize) {
-        self.follow_restored_charges(reservation, since, &[]);
+    pub(super) fn fit_discounts(self, reservation: &mut Reservation, since: usize) {
+        self.fit_restored_discounts(reservation, since, &[]);
     }
 
     /// The same after charges were posted again, because the step that ended them is undone. That step had replaced the discounts with
     /// the `former` numbers, and their shares of these charges return.
-    pub(super) fn follow_restored_charges(self, reservation: &mut Reservation, since: usize, former: &[u32]) {
-        self.follow(reservation, since, former, |_| false);
+    pub(super) fn fit_restored_discounts(self, reservation: &mut Reservation, since: usize, former: &[u32]) {
+        self.refit(reservation, since, former, |_| false);
     }
 
     /// The same after a change that may have given some lines other guests. A percentage tourist tax does not change with them, but a
     /// waiver's part of it does: it has all of the tax of one guest, and half of it once a second one is added.
-    pub(super) fn follow_change(
+    pub(super) fn fit_discounts_to_change(
         self,
         reservation: &mut Reservation,
         since: usize,
         has_other_guests: impl Fn(&FolioLine) -> bool,
     ) {
-        self.follow(reservation, since, &[], has_other_guests);
+        self.refit(reservation, since, &[], has_other_guests);
     }
 
-    fn follow(
+    fn refit(
         self,
         reservation: &mut Reservation,
         since: usize,
