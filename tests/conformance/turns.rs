@@ -119,8 +119,7 @@ fn turns_compose_no_text_and_ask_no_library() {
         let foreign = foreign_crates(&folder);
         for (file, text) in modules_of_turns(&folder.join("src")) {
             let in_apply = file.strip_prefix(folder.join("src")).is_ok_and(|file| file.starts_with("apply"));
-            // A crate that is arranged by subject has its transitions wherever a turn is passed.
-            let of_turn = in_apply || (folder.join("src/apply.rs").is_file() && text.contains("&mut Turn<"));
+                        let of_turn = in_apply || (is_by_subject(&folder.join("src")) && text.contains("&mut Turn<"));
             let mut wrong = Vec::new();
             inspect(text.parse().expect("Rust"), &foreign, &mut wrong);
             // Other modules also word what is shown.
@@ -152,16 +151,24 @@ fn turns_compose_no_text_and_ask_no_library() {
 fn services(root: &Path) -> Vec<PathBuf> {
     let mut crates = vec![root.join("nodes/control-plane/directory")];
     let services = std::fs::read_dir(root.join("actors")).expect("the services").flatten();
-    let has_turns = |path: &PathBuf| path.join("src/apply").is_dir() || path.join("src/apply.rs").is_file();
+    let has_turns = |path: &PathBuf| path.join("src/apply").is_dir() || is_by_subject(&path.join("src"));
     crates.extend(services.map(|one| one.path()).filter(has_turns));
     assert!(crates.len() >= 8, "{crates:?}");
     crates
 }
 
-/// The files in `apply` and all modules of the crate that they import, each with its text without tests.
+/// A crate that is arranged by subject has its transitions wherever a turn is passed.
+fn is_by_subject(src: &Path) -> bool {
+    src.join("frame").is_dir()
+}
+
+/// The files with transitions and all modules of the crate that they import, each with its text without tests.
 fn modules_of_turns(src: &Path) -> BTreeMap<PathBuf, String> {
     let (mut open, mut found) = (sources(&src.join("apply")), BTreeMap::new());
-    open.extend(Some(src.join("apply.rs")).filter(|file| file.is_file()));
+        if is_by_subject(src) {
+        let has_turn = |file: &PathBuf| std::fs::read_to_string(file).unwrap().contains("&mut Turn<");
+        open.extend(sources(src).into_iter().filter(|file| !file.ends_with("lib.rs") && has_turn(file)));
+    }
     while let Some(file) = open.pop() {
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
         if found.contains_key(&file) || name == SERVICE || name == "tests.rs" {
