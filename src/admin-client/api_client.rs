@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context, anyhow};
+use protocol::ProblemType;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -138,14 +139,22 @@ pub fn problem(status: reqwest::StatusCode, bytes: &[u8]) -> anyhow::Error {
     let shown: Vec<_> =
         parts.iter().filter(|(_, is_left_out)| !is_left_out).map(|(part, _)| part.as_str()).collect();
     let text = format!("{} ({})", shown.join(": "), status.as_u16());
-    let is_stale = member("type").rsplit('/').next() == Some(protocol::problem_types::STALE_SIGN_IN.slug);
-    if is_stale { StaleSignIn(text).into() } else { anyhow!(text) }
+    let slug = member("type").rsplit('/').next().unwrap_or_default().to_owned();
+    Refused { slug, text }.into()
 }
 
-/// The server needs a more recent sign-in for the request.
+/// A problem document of the server.
 #[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub struct StaleSignIn(String);
+#[error("{text}")]
+struct Refused {
+    slug: String,
+    text: String,
+}
+
+/// Whether `error` is the server's problem of this type.
+pub fn is_problem(error: &anyhow::Error, problem: &ProblemType) -> bool {
+    error.downcast_ref::<Refused>().is_some_and(|refused| refused.slug == problem.slug)
+}
 
 #[cfg(test)]
 mod tests {

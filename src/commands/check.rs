@@ -7,13 +7,13 @@ use std::time::Instant;
 
 use anyhow::bail;
 use clap::Args;
-use cluster_model::CheckResult;
+use cluster_model::{CheckResult, ClusterResponse, ProblemKind};
 use group::Shard;
 use group::engine::{AHEAD_MAX_MILLIS, AnyEngine};
 use local_files::Installation;
 use protocol::Timestamp;
 use serde_json::json;
-use server::damage::{LOG, Remedies};
+use server::damage::{Condition, LOG, Remedies};
 use server::scratch::Scratch;
 
 use crate::commands::output;
@@ -66,10 +66,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 
 /// The sentences of the status about damage.
 async fn remedies_of_server(target: &Target) -> anyhow::Result<Vec<String>> {
-    let status: serde_json::Value = target.sign_in_without_quorum().await?.get("/v1/cluster").await?;
-    let sentences =
-        status["attention"].as_array().into_iter().flatten().filter_map(serde_json::Value::as_str);
-    Ok(sentences.filter(|sentence| sentence.contains("is damaged")).map(str::to_owned).collect())
+    let status: ClusterResponse = target.sign_in_without_quorum().await?.get("/v1/cluster").await?;
+    let damage = status.problems.into_iter().filter(|problem| problem.kind == ProblemKind::Damage);
+    Ok(damage.map(|problem| problem.detail).collect())
 }
 
 fn remedies_of_stopped(installation: &Installation) -> Vec<String> {
@@ -253,9 +252,8 @@ fn check_log(path: &Path) -> Vec<String> {
 }
 
 /// The groups of a stopped server whose stores are missing or cannot be read to their end, each with its condition. Opens only copies.
-pub(super) fn damaged_stores(data: &Path) -> BTreeMap<String, String> {
-    let unchecked =
-        |why: String| BTreeMap::from([("the store".to_owned(), format!("was not checked ({why})"))]);
+pub(super) fn damaged_stores(data: &Path) -> BTreeMap<String, Condition> {
+    let unchecked = |why: String| BTreeMap::from([("the store".to_owned(), Condition::Unchecked(why))]);
     let _lock = match store::lock_for_reading(data) {
         Ok(lock) => lock,
         Err(fault) => return unchecked(fault.to_string()),
@@ -268,36 +266,32 @@ pub(super) fn damaged_stores(data: &Path) -> BTreeMap<String, String> {
         let disk = store::Disk::open(path, CACHE_BYTES);
         let read =
             disk.and_then(|disk| store::export(&disk, std::ops::Bound::Unbounded, &mut std::io::sink()));
-        read.err().map(|fault| format!("is damaged ({fault})")).into_iter().collect()
+        read.err().map(|fault| fault.to_string()).into_iter().collect()
     };
     let stores = std::fs::read_dir(data.join("groups")).into_iter().flatten();
     let unreadable = stores.flatten().filter_map(|entry| {
         let why = match findings_in(&entry.path(), Some(&scratch), read) {
-            Ok(mut findings) => findings.pop()?,
-            Err(error) => format!("was not checked ({error:#})"),
+            Ok(mut findings) => Condition::Unreadable(findings.pop()?),
+            Err(error) => Condition::Unchecked(format!("{error:#}")),
         };
         Some((entry.file_name().to_string_lossy().into_owned(), why))
     });
-    let missing =
-        missing_stores(data).unwrap_or_default().into_iter().map(|name| (name, "is missing".to_owned()));
+    let missing = missing_stores(data).unwrap_or_default().into_iter().map(|name| (name, Condition::Missing));
     let groups = unreadable.chain(missing).map(|(name, why)| (name.replace('-', "/"), why));
     groups.chain(damaged_file(data, &scratch)).collect()
 }
 
 /// The metadata or the log, if the server cannot start with it, and its condition.
-fn damaged_file(data: &Path, scratch: &Scratch) -> Option<(String, String)> {
+fn damaged_file(data: &Path, scratch: &Scratch) -> Option<(String, Condition)> {
     let metadata = match server::data_dir::read(data) {
         Ok(metadata) => metadata?,
-        Err(error) => return Some(("the store".to_owned(), format!("cannot be opened: {error:#}"))),
+        Err(error) => return Some(("the store".to_owned(), Condition::Unopened(format!("{error:#}")))),
     };
     let log = data.join("log");
     let why = match log.is_dir() {
         _ if !server::log::is_needed(data) => None,
-        true => findings_in(&log, Some(scratch), check_log)
-            .ok()?
-            .pop()
-            .map(|fault| format!("is damaged ({fault})")),
-        false => (!metadata.restored).then(|| "is missing".to_owned()),
+        true => findings_in(&log, Some(scratch), check_log).ok()?.pop().map(Condition::Unreadable),
+        false => (!metadata.restored).then_some(Condition::Missing),
     };
     Some((LOG.to_owned(), why?))
 }

@@ -5,10 +5,11 @@ use std::io::{BufWriter, IsTerminal, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
-use admin_client::{RetryingClient, Target};
+use admin_client::{RetryingClient, Target, is_problem};
 use anyhow::{Context, ensure};
 use clap::Args;
 use contracts::reservations::CALENDAR_NIGHTS_MAX;
+use protocol::problem_types::{FORBIDDEN, INSUFFICIENT_SCOPE, STALE_SIGN_IN};
 use serde_json::{Value, json};
 use spreadsheets::export::Rows;
 
@@ -38,7 +39,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
     let staff: Value = match server.get(&format!("{base}/staff")).await {
         // `hotel:manage` does not include the scope, and the hotel can move without the list.
-        Err(error) if format!("{error:#}").contains(contracts::scope::STAFF_READ) => {
+        Err(error) if is_problem(&error, &INSUFFICIENT_SCOPE) || is_problem(&error, &FORBIDDEN) => {
             eprintln!("The staff is left out: that needs the scope `staff:read`.");
             json!({ "members": [] })
         }
@@ -154,7 +155,7 @@ impl Export<'_> {
     /// and the export goes on where it was. Any other `error` is returned.
     async fn sign_in_again(&mut self, name: &str, error: anyhow::Error) -> anyhow::Result<()> {
         let input = std::io::stdin();
-        if input.is_terminal() && error.is::<admin_client::StaleSignIn>() {
+        if input.is_terminal() && is_problem(&error, &STALE_SIGN_IN) {
             eprintln!(
                 "\nYour sign-in is no longer recent. Run `auberge login` in another terminal, then press Enter here."
             );

@@ -19,6 +19,35 @@ pub const LOG: &str = "the log";
 /// would bring back closed accounts and revoked roles, which needs the checklist of a whole restore.
 const RESTORED_ALONE: [&str; 5] = ["channels", "events", "pdf", "search", "ui"];
 
+/// Why a group, or [`LOG`], cannot be relied on. Its text follows the name.
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
+pub enum Condition {
+    /// As a running node reports it.
+    #[display("is damaged")]
+    Damaged,
+    /// With the fault that reading it has met.
+    #[display("is damaged ({_0})")]
+    Unreadable(String),
+    /// Its folder does not exist.
+    #[display("is missing")]
+    Missing,
+    /// Its data may be intact.
+    #[display("has no leader")]
+    Leaderless,
+    /// With the obstacle.
+    #[display("was not checked ({_0})")]
+    Unchecked(String),
+    /// The store's metadata cannot be read, with the reason.
+    #[display("cannot be opened: {_0}")]
+    Unopened(String),
+}
+
+impl Condition {
+    const fn is_lost(&self) -> bool {
+        matches!(self, Self::Damaged | Self::Unreadable(_) | Self::Missing)
+    }
+}
+
 /// Whether damage to a group needs no restore of the others.
 pub fn is_restored_alone(group: &str) -> bool {
     group.split_once('/').is_some_and(|(service, _)| RESTORED_ALONE.contains(&service))
@@ -129,10 +158,12 @@ impl Remedies {
     }
 
     /// The remedy for groups and [`LOG`], each with its condition. `None` if none is damaged or missing.
-    pub fn all(&self, conditions: &BTreeMap<String, String>) -> Option<String> {
-        let is_lost = |why: &str| why.starts_with("is damaged") || why.starts_with("is missing");
-        let lost: Vec<&str> =
-            conditions.iter().filter(|(_, why)| is_lost(why)).map(|(name, _)| name.as_str()).collect();
+    pub fn all(&self, conditions: &BTreeMap<String, Condition>) -> Option<String> {
+        let lost: Vec<&str> = conditions
+            .iter()
+            .filter(|(_, condition)| condition.is_lost())
+            .map(|(name, _)| name.as_str())
+            .collect();
         let each = || {
             lost.iter().map(|group| format!("{group}: {}", self.group(group))).collect::<Vec<_>>().join(". ")
         };
@@ -250,7 +281,7 @@ mod tests {
         let data = PathBuf::from("/srv/inn");
         let remedies = Remedies { root: data.clone(), store: data, is_running: false, has_unit: true };
         let text = remedies
-            .all(&["pdf/0", "users/0"].map(|group| (group.to_owned(), "is missing".to_owned())).into())
+            .all(&["pdf/0", "users/0"].map(|group| (group.to_owned(), Condition::Missing)).into())
             .unwrap();
         let [stop, restore, start] = commands(&text)[..] else { panic!("{text}") };
         assert_eq!((stop, start), ("sudo systemctl stop auberge", "sudo systemctl start auberge"));

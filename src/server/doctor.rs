@@ -18,6 +18,7 @@ use crate::backups::catalogue::readable;
 use crate::backups::target::Target;
 use crate::bank::PaymentSettings;
 use crate::clock::witnesses;
+use crate::damage::Condition;
 use crate::settings::{self, Bank, Settings};
 use crate::{Server, going_live, mail};
 
@@ -76,7 +77,7 @@ pub struct Patient {
     /// Whether the store was restored or copied, and has not taken over.
     pub is_paused: bool,
     /// The groups that are stopped or damaged, each with its condition.
-    pub bad_groups: BTreeMap<String, String>,
+    pub bad_groups: BTreeMap<String, Condition>,
 }
 
 pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {

@@ -119,7 +119,7 @@ fn turns_compose_no_text_and_ask_no_library() {
         let foreign = foreign_crates(&folder);
         for (file, text) in modules_of_turns(&folder.join("src")) {
             let in_apply = file.strip_prefix(folder.join("src")).is_ok_and(|file| file.starts_with("apply"));
-                        let of_turn = in_apply || (is_by_subject(&folder.join("src")) && text.contains("&mut Turn<"));
+            let of_turn = in_apply || (is_by_subject(&folder.join("src")) && text.contains("&mut Turn<"));
             let mut wrong = Vec::new();
             inspect(text.parse().expect("Rust"), &foreign, &mut wrong);
             // Other modules also word what is shown.
@@ -165,7 +165,7 @@ fn is_by_subject(src: &Path) -> bool {
 /// The files with transitions and all modules of the crate that they import, each with its text without tests.
 fn modules_of_turns(src: &Path) -> BTreeMap<PathBuf, String> {
     let (mut open, mut found) = (sources(&src.join("apply")), BTreeMap::new());
-        if is_by_subject(src) {
+    if is_by_subject(src) {
         let has_turn = |file: &PathBuf| std::fs::read_to_string(file).unwrap().contains("&mut Turn<");
         open.extend(sources(src).into_iter().filter(|file| !file.ends_with("lib.rs") && has_turn(file)));
     }

@@ -14,7 +14,7 @@ mod void;
 
 use std::sync::Arc;
 
-use api_types::{Body, PathId, Scoped, failed, scope};
+use api_types::{Body, Scoped, failed, id, scope};
 use contracts::payment_input::RefundTerms;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetPayment, ListChangedPayments, ListPayments,
@@ -232,7 +232,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let payment = self.call(&caller.call(), GetPayment { payment }).await?;
         let payment = self.once_applied(&caller.call(), payment).await;
@@ -250,7 +250,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let request = CancelPayment { payment, expect };
         let payment = flow::cancel_and_wait(&self.client, &caller.call(), request).await.map_err(failed)?;
@@ -268,7 +268,7 @@ impl Api {
         &self,
         #[oai(scope = "RequestRefund::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         new: Body<RefundCreate>,
     ) -> Result<Created<Refund>, ApiError> {
         let call = caller.call();
@@ -297,10 +297,10 @@ impl Api {
         &self,
         #[oai(scope = "RetryRefund::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         /// The refund that failed
         #[oai(name = "refund_id")]
-        PathId(refund): PathId<RefundId>,
+        id::Path(refund): id::Path<RefundId>,
     ) -> Result<Created<Refund>, ApiError> {
         let request = RetryRefund { payment, refund, expect, checked: None };
         let call = caller.call();
@@ -322,10 +322,10 @@ impl Api {
         &self,
         #[oai(scope = "SettleRefund::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         /// The refund that failed
         #[oai(name = "refund_id")]
-        PathId(refund): PathId<RefundId>,
+        id::Path(refund): id::Path<RefundId>,
         settlement: Body<RefundSettle>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let request = SettleRefund {
@@ -352,7 +352,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         decision: Body<DisputeDecision>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let call = caller.call();

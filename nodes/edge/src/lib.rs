@@ -7,7 +7,7 @@
 //!     /// One reservation
 //!     #[oai(path = "/reservations/:reservation_id", method = "get", operation_id = "getReservation")]
 //!     async fn get(&self, caller: edge::Caller,
-//!         #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+//!         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
 //!     ) -> Result<edge::WithETag<Reservation>, edge::ApiError> {
 //!         let found = self.client.call(&caller.call(), GetReservation { reservation }).await;
 //!         let found = found.map_err(|failure| edge::api_error(failure, problem))?;

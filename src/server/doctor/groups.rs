@@ -7,20 +7,20 @@ use local_files::Installation;
 use replica::Node;
 
 use super::{Outcome, failed, ok, warning};
-use crate::damage::{Remedies, root_of, set_aside};
+use crate::damage::{Condition, Remedies, root_of, set_aside};
 use crate::data_dir::{DataDir, groups_of};
 
 /// The groups that are stopped or damaged, as a running node sees them.
-pub(super) fn of_node(node: &Node, data: &DataDir) -> BTreeMap<String, String> {
+pub(super) fn of_node(node: &Node, data: &DataDir) -> BTreeMap<String, Condition> {
     let metadata = data.metadata();
     let directory = metadata.node.map(|_| directory::GROUP.to_owned());
     let stopped =
         groups_of(&metadata.shards).into_iter().chain(directory).filter(|group| !node.has_leader(group));
-    let damaged = node.damaged_groups().into_iter().map(|group| (group, "is damaged".to_owned()));
-    stopped.map(|group| (group, "has no leader".to_owned())).chain(damaged).collect()
+    let damaged = node.damaged_groups().into_iter().map(|group| (group, Condition::Damaged));
+    stopped.map(|group| (group, Condition::Leaderless)).chain(damaged).collect()
 }
 
-pub(super) fn examine(bad_groups: &BTreeMap<String, String>, data: &Path) -> Outcome {
+pub(super) fn examine(bad_groups: &BTreeMap<String, Condition>, data: &Path) -> Outcome {
     let kept = set_aside(data).into_iter().next();
     if !bad_groups.is_empty() {
         let findings: Vec<_> = bad_groups.iter().map(|(group, why)| format!("{group} {why}")).collect();

@@ -53,7 +53,12 @@ async fn a_company_is_added_booked_invoiced_and_paid() {
 
     let page = open(&mut browser, &format!("{account}/invoice")).await;
     let page = submit(&mut browser, &page.body, "/invoice", &[("until", "2025-04-30")]).await;
+    assert!(page.has("has another total"), "the later date adds nights: {}", page.body);
+    let shown = page.body.split("Total of this invoice: <b class=\"num\">").nth(1).unwrap();
+    let total = shown.split('<').next().unwrap().to_owned();
+    let page = submit(&mut browser, &page.body, "/invoice", &[]).await;
     assert!(page.has("is issued."), "{}", page.body);
+    assert!(page.body.contains(&total), "the invoice is not for {total}");
     let links = page.body.replace("&#x2f;", "/");
     let file = links.split('"').find(|link| link.contains("/invoices/")).expect("the invoice is listed");
     assert_eq!(browser.get(file).await.status, StatusCode::OK);

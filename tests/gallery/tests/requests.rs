@@ -30,7 +30,9 @@ impl Listing<'_> {
         assert!(matches!(seen.status, StatusCode::OK | StatusCode::SEE_OTHER), "{title}: {}", seen.status);
         // The brand of the server is renewed by the clock, during any page.
         requests.retain(|request| request.name != "ListFewHotels");
-        let queries = requests.iter().filter(|request| matches!(request.kind, RequestKind::Query(_))).count();
+        let is_read =
+            |request: &&Handled| matches!(request.kind, RequestKind::Query(_) | RequestKind::Preview);
+        let queries = requests.iter().filter(is_read).count();
         writeln!(self.text, "{title} (commands: {}, queries: {queries})", requests.len() - queries).unwrap();
         for Handled { kind, service, name, route } in requests {
             assert!(

@@ -1,6 +1,6 @@
 //! The OAuth clients of one hotel, for its managers.
 
-use api_types::{Body, PathId, Scoped, hotel_in_path, scope};
+use api_types::{Body, Scoped, hotel_in_path, id, scope};
 use contracts::auth::{
     CLIENT_NAME_CHARS_MAX, ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients,
 };
@@ -48,7 +48,7 @@ impl HotelClients {
     async fn create(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<HotelClientCreate>,
     ) -> Result<Secret<MadeClient>, ApiError> {
         let call = caller.call();
@@ -72,7 +72,7 @@ impl HotelClients {
     async fn list(
         &self,
         #[oai(scope = "ListHotelClients::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ClientBody>>, ApiError> {
@@ -94,7 +94,7 @@ impl HotelClients {
     async fn take_over(
         &self,
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The client's id
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
@@ -114,7 +114,7 @@ impl HotelClients {
     async fn revoke(
         &self,
         #[oai(scope = "RevokeHotelClient::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The client's id
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {

@@ -3,7 +3,7 @@
 mod mapping;
 mod status;
 
-use api_types::{Body, PathId, Scoped, Update};
+use api_types::{Body, Scoped, Update, id};
 use contracts::channels::{
     CloseConnection, CompareConnection, Connection, Disconnect, GetConnection, GetWebhookSerial,
     PokeConnection, Refusal, ReplaceWebhookKey, UpdateConnection,
@@ -41,7 +41,7 @@ impl Api {
         &self,
         #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         access: Body<ChannelConnectionCreate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let access = access.0;
@@ -73,7 +73,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let request = GetConnection { hotel, waits: false };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
@@ -92,7 +92,7 @@ impl Api {
         &self,
         #[oai(scope = "UpdateConnection::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         change: Unchecked<Update<ConnectionSettings>, true>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let call = caller.call();
@@ -132,7 +132,7 @@ impl Api {
         &self,
         #[oai(scope = "CloseConnection::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let request = CloseConnection { hotel, expect };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
@@ -150,7 +150,7 @@ impl Api {
         &self,
         #[oai(scope = "ReplaceWebhookKey::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
         let request = ReplaceWebhookKey { hotel, expect };
         Ok(self.shown(*self.shared.call(&caller.call(), request).await?))
@@ -168,7 +168,7 @@ impl Api {
         &self,
         #[oai(scope = "Disconnect::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         let request = Disconnect { hotel, expect };
         self.shared.call(&caller.call(), request).await?;
@@ -187,7 +187,7 @@ impl Api {
     async fn preview(
         &self,
         #[oai(scope = "GetConnection::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night; today by default. The preview stays within the nights that are sent.
         from: Query<Option<edge::Date>>,
     ) -> Result<Json<ChannelPreview>, ApiError> {
@@ -218,7 +218,7 @@ impl Api {
     async fn compare(
         &self,
         #[oai(scope = "CompareConnection::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         self.shared.call(&caller.call(), CompareConnection { hotel }).await?;
         Ok(NoContent)
@@ -232,7 +232,7 @@ impl Api {
     async fn webhook(
         &self,
         caller: Caller,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The secret in the address of the webhook
         #[oai(default, validator(max_length = 64))]
         key: Query<String>,

@@ -1,6 +1,6 @@
 //! Operations on the calendar feeds of portals.
 
-use api_types::{Body, Id, PathId, Scoped, failed, scope};
+use api_types::{Body, Id, Scoped, failed, id, scope};
 use contracts::channels::{Feed, RefreshFeed, Refusal, RemoveFeed};
 use domain::{FeedId, HotelId, RoomId};
 use edge::{ApiError, CreatedUnversioned, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
@@ -71,7 +71,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
@@ -89,7 +89,7 @@ impl Api {
     async fn add(
         &self,
         #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<NewFeed>,
     ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
         let new = new.0;
@@ -106,8 +106,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "feed_id")] PathId(id): PathId<FeedId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "feed_id")] id::Path(id): id::Path<FeedId>,
     ) -> Result<Json<CalendarFeed>, ApiError> {
         let listed = feeds::list(&self.shared.client, &caller.call(), hotel).await.map_err(failed)?;
         let found = listed.into_iter().find(|(feed, _)| feed.id == id);
@@ -121,8 +121,8 @@ impl Api {
     async fn remove(
         &self,
         #[oai(scope = "RemoveFeed::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "feed_id")] id::Path(feed): id::Path<FeedId>,
     ) -> Result<NoContent, ApiError> {
         self.shared.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
         Ok(NoContent)
@@ -139,8 +139,8 @@ impl Api {
     async fn refresh(
         &self,
         #[oai(scope = "RefreshFeed::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "feed_id")] id::Path(feed): id::Path<FeedId>,
     ) -> Result<NoContent, ApiError> {
         self.shared.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
         Ok(NoContent)

@@ -1,7 +1,7 @@
 //! The inbox, for staff. Messages are delivered through the API of `reservations`, whose response is a reservation.
 
 use api_types::channel_message::{ChannelMessage, ChannelMessageStatus};
-use api_types::{Body, OptionalBody, PathId, Scoped, scope};
+use api_types::{Body, OptionalBody, Scoped, id, scope};
 use contracts::channels::{
     ChannelAmounts, ExchangeRate, GetMessage, ListMessages, Resolution, ResolveMessage, Side,
 };
@@ -75,7 +75,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListMessages::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only those with this status
         status: Parameter<Option<ChannelMessageStatus>>,
         limit: Parameter<Limit>,
@@ -109,8 +109,8 @@ impl Api {
     async fn resolve(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "message_id")] id::Path(message): id::Path<ChannelMessageId>,
         body: Body<ChannelMessageResolve>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let reservation = body.0.reservation_id.unwrap_or_else(ReservationId::blank);
@@ -135,8 +135,8 @@ impl Api {
     async fn map_room(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "message_id")] id::Path(message): id::Path<ChannelMessageId>,
         body: Body<ChannelMessageRoom>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution = Resolution::MapRoom { room: body.0.room_code, room_type: body.0.room_type_id };
@@ -154,8 +154,8 @@ impl Api {
     async fn set_rate(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "message_id")] id::Path(message): id::Path<ChannelMessageId>,
         body: Body<ChannelMessageRate>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution =
@@ -175,8 +175,8 @@ impl Api {
     async fn accept(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "message_id")] PathId(message): PathId<ChannelMessageId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "message_id")] id::Path(message): id::Path<ChannelMessageId>,
         body: OptionalBody<ChannelAmounts>,
     ) -> Result<Json<ChannelMessage>, ApiError> {
         let resolution = Resolution::Accept(Box::new(body.0));

@@ -1,6 +1,6 @@
 //! The stays that have doors, in the form of their events.
 
-use api_types::{PathId, scope};
+use api_types::{id, scope};
 use contracts::reservations::{ListDoorAccess, Refusal};
 use domain::HotelId;
 use edge::{ApiError, Json, OptionalLimit, Page, Paging, SignedIn, problem_types};
@@ -25,7 +25,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::STAYS_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<EventStay>>, ApiError> {

@@ -1,6 +1,6 @@
 //! The security log of the installation, and that of one hotel.
 
-use api_types::{PathId, scope};
+use api_types::{id, scope};
 use contracts::events::{self as contract, ListSecurityEntries, LoggedRole, SecurityFilter, SecurityKind};
 use domain::HotelId;
 use edge::{ApiError, Cursor, Instant, Json, Limit, Page, SignedIn};
@@ -130,7 +130,7 @@ impl Api {
     async fn list_of_hotel(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only entries of this kind
         #[oai(validator(max_length = 64))]
         kind: Query<Option<String>>,

@@ -1,6 +1,6 @@
 //! A hotel's own Stripe account, and its webhook.
 
-use api_types::{Body, PathId, Scoped, scope};
+use api_types::{Body, Scoped, id, scope};
 use contracts::payments::{
     AccountEvent, BankAccount, GetAccountSecrets, ListBankAccounts, Refusal, RemoveBankAccount,
 };
@@ -61,7 +61,7 @@ impl AccountApi {
     async fn get(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
         let hotel = self.existing(&caller.call(), hotel).await?;
         self.accounts(&caller.call(), hotel).await
@@ -76,7 +76,7 @@ impl AccountApi {
     async fn set(
         &self,
         #[oai(scope = "scope::BANK_DETAILS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         update: Body<StripeAccountUpdate>,
     ) -> Result<Json<StripeAccounts>, ApiError> {
         let update = update.0;
@@ -94,7 +94,7 @@ impl AccountApi {
     async fn remove(
         &self,
         #[oai(scope = "RemoveBankAccount::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), RemoveBankAccount { hotel }).await?;
         Ok(NoContent)
@@ -112,7 +112,7 @@ impl AccountApi {
     async fn webhook(
         &self,
         caller: Caller,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Stripe's id of the account
         #[oai(validator(max_length = 64))]
         stripe_account_id: Path<String>,

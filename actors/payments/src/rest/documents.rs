@@ -1,6 +1,6 @@
 //! Receipts and refund receipts.
 
-use api_types::PathId;
+use api_types::id;
 use contracts::payments::{self, GetPayment, GetReceipt, GetRefundReceipt};
 use contracts::pdf::{self, RenderDocument};
 use domain::PaymentId;
@@ -24,7 +24,7 @@ impl DocumentsApi {
     async fn receipt(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        #[oai(name = "payment_id")] PathId(id): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(id): id::Path<PaymentId>,
     ) -> Result<edge::Pdf, ApiError> {
         let call = caller.call();
         let receipt = self.0.call(&call, GetReceipt { payment: id }).await?;
@@ -44,7 +44,7 @@ impl DocumentsApi {
     async fn refund_receipts(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<RefundReceipt>>, ApiError> {
@@ -66,7 +66,7 @@ impl DocumentsApi {
     async fn refund_receipt(
         &self,
         #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         /// The number of the refund receipt: `RF-000123`
         #[oai(validator(max_length = 32))]
         number: Path<String>,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use api_types::{Body, Id, Money, PathId, Scoped, scope};
+use api_types::{Body, Id, Money, Scoped, id, scope};
 use contracts::payment_input::FindingResolve;
 use contracts::payments::{
     self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
@@ -200,7 +200,7 @@ impl FindingsApi {
         #[oai(scope = "scope::PAYMENTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         #[oai(name = "payment_id")]
-        PathId(payment): PathId<PaymentId>,
+        id::Path(payment): id::Path<PaymentId>,
     ) -> Result<Json<Finding>, ApiError> {
         Ok(Json(self.read(&caller.call(), payment, Instant::now() + FETCH_MAX).await?))
     }
@@ -214,7 +214,7 @@ impl FindingsApi {
         #[oai(scope = "MailAffectedGuest::SCOPE")] caller: SignedIn,
         /// The payment of the finding
         #[oai(name = "payment_id")]
-        PathId(payment): PathId<PaymentId>,
+        id::Path(payment): id::Path<PaymentId>,
     ) -> Result<Json<Finding>, ApiError> {
         let call = caller.call();
         let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
@@ -237,7 +237,7 @@ impl FindingsApi {
         #[oai(scope = "ResolveFinding::SCOPE")] caller: SignedIn,
         /// The payment of the finding
         #[oai(name = "payment_id")]
-        PathId(payment): PathId<PaymentId>,
+        id::Path(payment): id::Path<PaymentId>,
         resolution: Body<FindingResolve>,
     ) -> Result<Json<Finding>, ApiError> {
         let request = ResolveFinding { payment, note: resolution.0.note };

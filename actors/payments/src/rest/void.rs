@@ -1,6 +1,6 @@
 //! Voiding a payment, and moving its credit.
 
-use api_types::{Body, PathId, Scoped, scope};
+use api_types::{Body, Scoped, id, scope};
 use contracts::payment_input::PaymentVoid;
 use contracts::payments::{CheckRefund, GetPayment, VoidPayment};
 use contracts::reservations::MoveCredit;
@@ -26,7 +26,7 @@ impl VoidApi {
         &self,
         #[oai(scope = "VoidPayment::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "payment_id")] PathId(payment): PathId<PaymentId>,
+        #[oai(name = "payment_id")] id::Path(payment): id::Path<PaymentId>,
         body: Body<PaymentVoid>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let replace_with = self.0.hotel_method(&caller.call(), payment, body.0.payment_method).await?;
@@ -49,7 +49,7 @@ impl VoidApi {
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
         /// The payment that the credit came from
         #[oai(name = "payment_id")]
-        PathId(payment): PathId<PaymentId>,
+        id::Path(payment): id::Path<PaymentId>,
         body: Body<CreditMove>,
     ) -> Result<Created<Payment>, ApiError> {
         let CreditMove { reservation_id: to, amount } = body.0;

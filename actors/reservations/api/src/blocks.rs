@@ -1,6 +1,6 @@
 //! Blocks: rooms that are set aside for a group, their pick-ups, and rooming lists.
 
-use api_types::{Body, Id, Members, PathId, Scoped, Update, scope};
+use api_types::{Body, Id, Members, Scoped, Update, id, scope};
 use contracts::reservations::{
     Block, BlockDetails, GetBlock, GetBlockExposure, GetHotel, ListBlockReservations, ListBlocks,
     ListChangedBlocks, PutBlock, Refusal, ReleaseBlock, ReplaceBlockLink, RoomNights,
@@ -106,7 +106,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "PutBlock::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<BlockDetails>,
     ) -> Result<Created<BlockResponse>, ApiError> {
         let details = new.0;
@@ -124,7 +124,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListBlocks::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only those whose last night is this one or a later one
         from: Parameter<Option<edge::Date>>,
         /// Only those whose first night is this one or an earlier one
@@ -163,8 +163,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetBlock::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
         Ok(self.with_etag(self.0.call(&caller.call(), GetBlock { hotel, block }).await?))
     }
@@ -178,8 +178,8 @@ impl Api {
         &self,
         #[oai(scope = "PutBlock::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expected): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
         change: Unchecked<Update<BlockDetails>, true>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
         let call = caller.call();
@@ -219,8 +219,8 @@ impl Api {
         &self,
         #[oai(scope = "ReleaseBlock::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
         let request = ReleaseBlock { hotel, block, expect };
         Ok(self.with_etag(self.0.call(&caller.call(), request).await?))
@@ -238,8 +238,8 @@ impl Api {
         &self,
         #[oai(scope = "ReplaceBlockLink::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
     ) -> Result<WithETag<BlockResponse>, ApiError> {
         let request = ReplaceBlockLink { hotel, block, expect };
         Ok(self.with_etag(self.0.call(&caller.call(), request).await?))
@@ -256,8 +256,8 @@ impl Api {
     async fn exposure(
         &self,
         #[oai(scope = "GetBlockExposure::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
     ) -> Result<Json<BlockExposure>, ApiError> {
         let found = self.0.call(&caller.call(), GetBlockExposure { hotel, block }).await?;
         let money = |money: domain::Money| api_types::Money::new(money.amount, money.currency);
@@ -278,8 +278,8 @@ impl Api {
     async fn reservations(
         &self,
         #[oai(scope = "ListBlockReservations::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
@@ -307,8 +307,8 @@ impl Api {
     async fn rooming_list(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "block_id")] PathId(block): PathId<BlockId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
         /// If true, nothing changes: the response is the result that the list would have
         #[oai(default)]
         dry_run: Parameter<bool>,

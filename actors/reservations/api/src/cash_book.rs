@@ -1,6 +1,6 @@
 //! Operations on the cash book.
 
-use api_types::{Balance, Body, Id, PathId, Schema, Scoped, contract_date, date, scope};
+use api_types::{Balance, Body, Id, Schema, Scoped, contract_date, date, id, scope};
 use contracts::reservations::{
     self as contract, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures,
     ReverseCashEntry,
@@ -136,7 +136,7 @@ impl Api {
     async fn day(
         &self,
         #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The business date; by default the present one
         #[oai(name = "date")]
         day: Parameter<Option<edge::Date>>,
@@ -174,7 +174,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The business date; by default the present one
         #[oai(name = "date")]
         day: Parameter<Option<edge::Date>>,
@@ -203,7 +203,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<CashEntryCreate>,
     ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
         let entry = self.0.call(&caller.call(), new.0.command(hotel)).await?;
@@ -222,7 +222,7 @@ impl Api {
     async fn entry(
         &self,
         #[oai(scope = "GetCashDay::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {
@@ -248,7 +248,7 @@ impl Api {
     async fn reverse(
         &self,
         #[oai(scope = "ReverseCashEntry::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CashEntry>, ApiError> {

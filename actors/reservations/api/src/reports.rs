@@ -2,7 +2,7 @@
 
 mod shapes;
 
-use api_types::{Body, Id, PathId, Schema, Scoped, scope};
+use api_types::{Body, Id, Schema, Scoped, id, scope};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, AuditTask, CloseLostPeriod, Comparison, GetEmergencyList, GetNightAudit, GetReport, Nights,
@@ -172,7 +172,7 @@ impl Api {
     async fn performance(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -194,7 +194,7 @@ impl Api {
     async fn performance_file(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -216,7 +216,7 @@ impl Api {
     async fn summary(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -236,7 +236,7 @@ impl Api {
     async fn summary_file(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -258,7 +258,7 @@ impl Api {
     async fn document(
         &self,
         #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -287,7 +287,7 @@ impl Api {
     async fn emergency_list(
         &self,
         #[oai(scope = "GetEmergencyList::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The language of the document. By default the hotel's
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
@@ -306,7 +306,7 @@ impl Api {
     async fn night_audit(
         &self,
         #[oai(scope = "GetNightAudit::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<NightAudit>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetNightAudit { hotel }).await?.into()))
     }
@@ -319,7 +319,7 @@ impl Api {
     async fn review_surge(
         &self,
         #[oai(scope = "ReviewSurge::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         review: Body<SurgeReview>,
     ) -> Result<NoContent, ApiError> {
         let review = review.0;
@@ -335,7 +335,7 @@ impl Api {
     async fn close_lost_period(
         &self,
         #[oai(scope = "CloseLostPeriod::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), CloseLostPeriod { hotel }).await?;
         Ok(NoContent)
@@ -349,7 +349,7 @@ impl Api {
     async fn report_missing_data(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), reservations::ReportMissingData { hotel }).await?;
         Ok(NoContent)

@@ -1,6 +1,6 @@
 //! Operations on sales without a booking.
 
-use api_types::{Body, Id, Money, PathId, PaymentMethodCode, Schema, Scoped, date};
+use api_types::{Body, Id, Money, PaymentMethodCode, Schema, Scoped, date, id};
 use contracts::reservations::{
     self as contract, GetSale, ListChangedSales, ListSales, NewSaleLine, RecordSale, ReverseSale,
     SALE_LINES_MAX, SaleReverse,
@@ -150,7 +150,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListSales::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only if made or reversed at or after this instant, in the order of the changes
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
@@ -180,7 +180,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "RecordSale::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<SaleCreate>,
     ) -> Result<CreatedUnversioned<Sale>, ApiError> {
         let SaleCreate { lines, payment_method } = new.0;
@@ -198,7 +198,7 @@ impl Api {
     async fn sale(
         &self,
         #[oai(scope = "GetSale::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The number of the sale
         sale_number: Path<u32>,
     ) -> Result<Json<Sale>, ApiError> {
@@ -218,7 +218,7 @@ impl Api {
     async fn reverse(
         &self,
         #[oai(scope = "ReverseSale::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The number of the sale
         sale_number: Path<u32>,
         why: Body<SaleReverse>,

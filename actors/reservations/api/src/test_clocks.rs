@@ -1,6 +1,6 @@
 //! Operations on test clocks, for staff of stores with the sandbox bank. A hotel has at most one, so its id is the hotel's.
 
-use api_types::{Body, Id, PathId, Scoped};
+use api_types::{Body, Id, Scoped, id};
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
@@ -109,7 +109,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetTestClock::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<TestClock>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
     }
@@ -122,7 +122,7 @@ impl Api {
     async fn delete(
         &self,
         #[oai(scope = "DeleteTestClock::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
         let call = caller.call();
         while !self.0.call(&call, DeleteTestClock { hotel }).await? {}
@@ -137,7 +137,7 @@ impl Api {
     async fn advance(
         &self,
         #[oai(scope = "AdvanceTestClock::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         advance: Body<TestClockAdvance>,
     ) -> Result<Json<TestClock>, ApiError> {
         let to = advance.0.now;

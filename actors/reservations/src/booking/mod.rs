@@ -25,11 +25,13 @@ pub(crate) mod reinstate;
 mod retax;
 pub(crate) mod sale;
 mod save;
+pub(crate) mod send_message;
 pub(crate) mod settlements;
 pub(crate) mod stay;
 pub(crate) mod tax_change;
 pub(crate) mod trees;
 pub(crate) mod update;
+pub(crate) mod visible;
 
 use contracts::payments;
 use contracts::reservations::{

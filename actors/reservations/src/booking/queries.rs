@@ -13,13 +13,13 @@ use protocol::Principal;
 
 use super::cancel::Caller;
 use super::change::terms::terms;
+use super::visible::{reservation, visible};
 use crate::Reservations;
 use crate::booking::indexes::BY_NUMBER;
 use crate::documents::booking_links;
 use crate::folio::{receipt, split};
 use crate::frame::{access, clock};
 use crate::hotel::queries::hotel;
-use crate::records::RESERVATIONS;
 
 /// How many earlier links are recognised as replaced. This limits the cost of a request.
 const EARLIER_LINKS_CHECKED: u32 = 32;
@@ -151,19 +151,4 @@ fn is_applied(view: &View<'_>, caller: &Principal, request: AwaitPaymentApplied)
     known.is_none_or(|known| {
         known.left() <= left && (known.outcome != PaymentOutcome::Voided || open.is_none())
     })
-}
-
-pub(super) fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {
-    view.get(&RESERVATIONS, &id)
-}
-
-/// The reservation, if the caller may see it.
-pub(crate) fn visible(
-    view: &View<'_>,
-    caller: &Principal,
-    id: ReservationId,
-) -> Result<Reservation, Refusal> {
-    reservation(view, id)
-        .filter(|found| access::may_reach(caller, found, scope::RESERVATIONS_READ))
-        .ok_or(Refusal::NoSuchReservation)
 }

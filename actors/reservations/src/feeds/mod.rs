@@ -6,6 +6,7 @@
 pub(crate) mod book;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;
+mod publication;
 mod rules;
 pub(crate) mod tasks;
 

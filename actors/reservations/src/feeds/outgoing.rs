@@ -13,14 +13,14 @@ use icalendar::{Component as _, Event, Property};
 use protocol::Timestamp;
 
 use super::{horizon, is_of_portal, is_sold_out, stays_on};
+use crate::Reservations;
 use crate::booking::portal_pause;
 use crate::chart::segments;
 use crate::documents::ics;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::records::{FEEDS, ROOMS};
-use crate::rooms::{closures, signature};
-use crate::{Reservations, Turn};
+use crate::records::ROOMS;
+use crate::rooms::closures;
 
 #[group::handler]
 fn get_key(service: &Reservations, view: &View<'_>, request: &GetFeedKey) -> Result<FeedKey, Refusal> {
@@ -96,18 +96,6 @@ fn list_busy_periods(
         .filter(|reader| reader.nights.published != nights)
         .map(|reader| RecordPublication { hotel: room.hotel, feed: reader.id, nights });
     Ok(BusyPeriods { periods, publication })
-}
-
-#[group::handler]
-fn record_publication(turn: &mut Turn<'_>, request: RecordPublication) {
-    let key = (request.hotel, request.feed);
-    let (Some(mut feed), Ok(now)) = (turn.get(&FEEDS, &key), signature(turn, request.hotel)) else { return };
-    let state = &mut feed.nights;
-    if !state.echoes.intersection(&state.published).without(&request.nights).is_empty() {
-        state.withdrawn_at = now.at;
-    }
-    state.published = request.nights;
-    turn.put(&FEEDS, &key, &feed);
 }
 
 /// The feed as a file. `host` makes its ids unique.

@@ -6,7 +6,6 @@ mod enquiries;
 mod hotel_texts;
 mod invoice;
 mod occasions;
-pub(crate) mod send_message;
 mod staff_message;
 mod surge;
 mod templates;

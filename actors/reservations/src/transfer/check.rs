@@ -13,9 +13,9 @@ use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDa
 use protocol::{Personal, Timestamp};
 
 use crate::booking::consistency;
+use crate::booking::send_message;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::calendar::check_bounds;
-use crate::mails::send_message;
 
 /// The maximum number of a reservation's stays, including cancelled ones, and of its extras.
 const STAYS_MAX: usize = 500;

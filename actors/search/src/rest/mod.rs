@@ -12,7 +12,7 @@ mod suggestions;
 
 use std::collections::BTreeSet;
 
-use api_types::PathId;
+use api_types::id;
 use contracts::reservations::default_guests;
 use contracts::search::{
     FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities, SuggestDestinations,
@@ -257,7 +257,7 @@ impl Api {
         caller: Caller,
         /// The id of the hotel
         #[oai(name = "hotel_id")]
-        PathId(id): PathId<HotelId>,
+        id::Path(id): id::Path<HotelId>,
     ) -> Result<WithETag<HotelProfile>, ApiError> {
         let hotel = HotelProfile::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
         Ok(WithETag { etag: ETag::of_bytes(hotel.to_json_string().as_bytes()), value: hotel })

@@ -1,6 +1,6 @@
 //! Operations on the photos of hotels, for their staff.
 
-use api_types::{Creation, PathId, Scoped, Update, scope};
+use api_types::{Creation, Scoped, Update, id, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
     AltText, CheckUpload, ListPhotos, Photo, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, Search,
@@ -165,7 +165,7 @@ impl PhotosApi {
     async fn list(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelPhoto>>, ApiError> {
@@ -182,7 +182,7 @@ impl PhotosApi {
     async fn create(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Unread<Creation<HotelPhotoCreate>>,
     ) -> Result<Created<HotelPhoto>, ApiError> {
         self.authorize(&caller, hotel).await?;
@@ -210,8 +210,8 @@ impl PhotosApi {
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "photo_id")] PathId(id): PathId<PhotoId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "photo_id")] id::Path(id): id::Path<PhotoId>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
         self.authorize(&caller, hotel).await?;
         let photo = found(self.call(&caller.call(), ListPhotos { hotel }).await?, id)?;
@@ -226,8 +226,8 @@ impl PhotosApi {
         &self,
         #[oai(scope = "UpdatePhoto::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "photo_id")] PathId(photo): PathId<PhotoId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "photo_id")] id::Path(photo): id::Path<PhotoId>,
         change: Unchecked<Update<PhotoChange>, true>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
         let PhotoChange { alt_text, position, room_type_id } = api_types::changes(&change)?;
@@ -246,8 +246,8 @@ impl PhotosApi {
         &self,
         #[oai(scope = "RemovePhoto::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "photo_id")] PathId(photo): PathId<PhotoId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "photo_id")] id::Path(photo): id::Path<PhotoId>,
     ) -> Result<NoContent, ApiError> {
         self.call(&caller.call(), RemovePhoto { hotel, photo, expect }).await?;
         Ok(NoContent)

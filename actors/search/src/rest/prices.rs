@@ -1,6 +1,6 @@
 //! The lowest price of each night at a hotel, for calendars.
 
-use api_types::PathId;
+use api_types::id;
 use contracts::reservations::default_guests;
 use contracts::search::{self, GetNightPrices, PRICED_NIGHTS_MAX};
 use domain::{Currency, HotelId};
@@ -40,7 +40,7 @@ impl Api {
         caller: Caller,
         /// The id of the hotel
         #[oai(name = "hotel_id")]
-        PathId(hotel): PathId<HotelId>,
+        id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Query<edge::Date>,
         /// The last night, included

@@ -2,7 +2,7 @@
 //! which guests write them.
 
 use api_types::{Body, Scoped};
-use api_types::{PathId, Review};
+use api_types::{Review, id};
 use contracts::search::{
     AnswerReview, AnswerText, ListPendingReviews, ListReviews, ModerateReview, RejectionReason, ReviewPage,
     ReviewPosition,
@@ -46,7 +46,7 @@ impl Api {
         caller: Caller,
         /// The id of the hotel
         #[oai(name = "hotel_id")]
-        PathId(hotel): PathId<HotelId>,
+        id::Path(hotel): id::Path<HotelId>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<Review>>, ApiError> {
@@ -80,7 +80,7 @@ impl Api {
     async fn publish(
         &self,
         #[oai(scope = "ModerateReview::SCOPE")] caller: SignedIn,
-        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
+        #[oai(name = "review_id")] id::Path(review): id::Path<ReviewId>,
     ) -> Result<Json<Review>, ApiError> {
         let decided = self.0.call(&caller, ModerateReview { review, rejected_because: None }).await?;
         Ok(Json(Review::from(decided)))
@@ -93,7 +93,7 @@ impl Api {
     async fn reject(
         &self,
         #[oai(scope = "ModerateReview::SCOPE")] caller: SignedIn,
-        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
+        #[oai(name = "review_id")] id::Path(review): id::Path<ReviewId>,
         body: Body<ReviewReject>,
     ) -> Result<Json<Review>, ApiError> {
         let request = ModerateReview { review, rejected_because: Some(body.0.reason) };
@@ -107,7 +107,7 @@ impl Api {
     async fn answer(
         &self,
         #[oai(scope = "AnswerReview::SCOPE")] caller: SignedIn,
-        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
+        #[oai(name = "review_id")] id::Path(review): id::Path<ReviewId>,
         body: Body<ReviewAnswerUpdate>,
     ) -> Result<Json<Review>, ApiError> {
         let request = AnswerReview { review, text: Some(body.0.text) };
@@ -121,7 +121,7 @@ impl Api {
     async fn remove_answer(
         &self,
         #[oai(scope = "AnswerReview::SCOPE")] caller: SignedIn,
-        #[oai(name = "review_id")] PathId(review): PathId<ReviewId>,
+        #[oai(name = "review_id")] id::Path(review): id::Path<ReviewId>,
     ) -> Result<Json<Review>, ApiError> {
         Ok(Json(Review::from(self.0.call(&caller, AnswerReview { review, text: None }).await?)))
     }

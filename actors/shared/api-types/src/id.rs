@@ -18,9 +18,11 @@ use poem_openapi::{ApiExtractor, ExtractParamOptions};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Id<T>(pub T);
 
-/// An id in a path: `#[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>`. A malformed id is answered like an unknown one.
+/// An id in a path: `#[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>`. A malformed id is answered like an unknown one.
+///
+/// poem-openapi finds the parameters of a path by this name of their type.
 #[derive(Debug)]
-pub struct PathId<T>(pub T);
+pub struct Path<T>(pub T);
 
 /// The documentation of a type of ids.
 pub trait Documented: FromStr + Display + Send + Sync {
@@ -99,7 +101,7 @@ impl<T: Documented> ParseFromJSON for Id<T> {
     }
 }
 
-impl<'a, T: Documented> ApiExtractor<'a> for PathId<T> {
+impl<'a, T: Documented> ApiExtractor<'a> for Path<T> {
     edge::parameter!(
         Path,
         String,

@@ -42,7 +42,7 @@ fn declared(code: &str) -> impl Iterator<Item = (&str, &str)> {
     let attributes = code.split("#[refusal(").skip(1).map(|rest| rest.split(")]").next().unwrap());
     attributes.filter_map(|attribute| {
         let (before, rest) = attribute.split_once('"')?;
-        rest.split_once('"').filter(|_| !before.contains("field ="))
+        rest.split_once('"').filter(|_| !before.contains("field =") && !before.ends_with('\\'))
     })
 }
 
@@ -74,7 +74,12 @@ fn all_codes_have_a_message() {
 #[test]
 fn refusals_give_the_variables_of_their_messages() {
     let code = product();
+    // A variant that takes over an inner refusal adds its own variables to it.
+    let attributes = code.split("#[refusal(").skip(1).map(|rest| rest.split(")]").next().unwrap());
+    let outer = attributes.filter(|attribute| !attribute.contains('"')).filter_map(|one| one.split_once(','));
+    let outer: String = outer.map(|(_, arguments)| arguments).collect();
     for (name, arguments) in declared(&code) {
+        let arguments = format!("{arguments}{outer}");
         let given: Vec<&str> = arguments.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
         for (key, variables) in messages().messages().iter().filter(|(key, _)| code_of(key) == name) {
             assert!(

@@ -1,6 +1,6 @@
 //! `GET /v1/users/{user_id}`.
 
-use api_types::{PathId, scope};
+use api_types::{id, scope};
 use contracts::users::GetAccount;
 use domain::UserId;
 use edge::{ApiError, SignedIn, WithETag};
@@ -25,7 +25,7 @@ impl LookupApi {
         #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
         /// The account's id
         #[oai(name = "user_id")]
-        PathId(user): PathId<UserId>,
+        id::Path(user): id::Path<UserId>,
     ) -> Result<WithETag<User>, ApiError> {
         let account = self.client.call(&caller.call(), GetAccount { user }).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))

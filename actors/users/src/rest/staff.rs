@@ -1,6 +1,6 @@
 //! Operations on the staff of a hotel.
 
-use api_types::{Body, Creation, Id, PathId, Schema, Scoped, scope};
+use api_types::{Body, Creation, Id, Schema, Scoped, id, scope};
 use contracts::HotelRole;
 use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, NewInvitation, PersonName, RemoveStaff, RevokeInvitation,
@@ -110,7 +110,7 @@ impl StaffApi {
     async fn list(
         &self,
         #[oai(scope = "ListStaff::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<Staff>, ApiError> {
         let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
         let member = |member: contracts::users::StaffMember| StaffMember {
@@ -138,7 +138,7 @@ impl StaffApi {
     async fn invite(
         &self,
         #[oai(scope = "InviteStaff::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<NewInvitation>,
     ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
         let hotel = api_types::hotel_in_path(&self.client, &caller.call(), hotel).await?;
@@ -160,7 +160,7 @@ impl StaffApi {
     async fn get_invitation(
         &self,
         #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,
@@ -191,8 +191,8 @@ impl StaffApi {
     async fn remove(
         &self,
         #[oai(scope = "RemoveStaff::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "user_id")] id::Path(user): id::Path<UserId>,
     ) -> Result<NoContent, ApiError> {
         self.client.call(&caller.call(), RemoveStaff { hotel, user }).await.map_err(failed)?;
         Ok(NoContent)
@@ -205,8 +205,8 @@ impl StaffApi {
     async fn update(
         &self,
         #[oai(scope = "SetStaffRole::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "user_id")] id::Path(user): id::Path<UserId>,
         change: Unchecked<Creation<StaffMemberUpdate>, true>,
     ) -> Result<NoContent, ApiError> {
         let StaffMemberUpdate { role } = input::read(&change.0).map_err(api_types::invalid)?;
@@ -224,8 +224,8 @@ impl StaffApi {
     async fn set_name(
         &self,
         #[oai(scope = "SetStaffName::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "user_id")] PathId(user): PathId<UserId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "user_id")] id::Path(user): id::Path<UserId>,
         new: Body<StaffNameCreate>,
     ) -> Result<NoContent, ApiError> {
         let request = SetStaffName { hotel, user, name: new.0.name };
@@ -244,7 +244,7 @@ impl StaffApi {
     async fn revoke(
         &self,
         #[oai(scope = "RevokeInvitation::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,

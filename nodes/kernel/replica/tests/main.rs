@@ -10,5 +10,6 @@ mod fenced_replicas;
 mod hibernation;
 mod one_node;
 mod poison;
+mod previews;
 mod support;
 mod upgrade;

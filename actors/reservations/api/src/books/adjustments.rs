@@ -1,6 +1,6 @@
 //! The report of adjustments by person.
 
-use api_types::{Balance, Id, PathId, Scoped, scope};
+use api_types::{Balance, Id, Scoped, id, scope};
 use contracts::reservations::{ListAdjustments, ListedAdjustment, Origin};
 use domain::{CompanyId, HotelId, ReservationId};
 use edge::{ApiError, Csv, Cursor, Json, Limit, Page, SignedIn};
@@ -50,7 +50,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListAdjustments::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -97,7 +97,7 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included

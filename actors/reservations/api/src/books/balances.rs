@@ -1,6 +1,6 @@
 //! Operations on the balances of the books: the trial balance and the ledgers.
 
-use api_types::{Balance, Id, PathId, Scoped};
+use api_types::{Balance, Id, Scoped, id};
 use contracts::reservations::{self, Balances, GetBalances, LedgerAccount};
 use domain::{CompanyId, Date, HotelId, ReservationId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
@@ -51,7 +51,7 @@ impl Api {
     async fn trial_balance(
         &self,
         #[oai(scope = "GetBalances::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The day at whose end the balances are taken; by default the open day so far
         date: Parameter<Option<edge::Date>>,
     ) -> Result<Json<TrialBalance>, ApiError> {
@@ -79,7 +79,7 @@ impl Api {
     async fn ledger(
         &self,
         #[oai(scope = "GetBalances::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// `deposits`, `guests` or `companies`, which also has portals and agents
         ledger: Path<String>,
         /// The day at whose end the balances are taken; by default the open day so far

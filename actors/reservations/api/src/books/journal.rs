@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use api_types::{Id, PathId, Scoped, scope};
+use api_types::{Id, Scoped, id, scope};
 use contracts::reservations::{DaySeal, GetJournal, ListClosedDays, Nights};
 use data_encoding::HEXLOWER;
 use domain::{Date, HotelId, ReservationId};
@@ -81,7 +81,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "GetJournal::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -123,7 +123,7 @@ impl Api {
     async fn csv(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -143,7 +143,7 @@ impl Api {
     async fn beancount(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -159,7 +159,7 @@ impl Api {
     async fn datev(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included
@@ -175,7 +175,7 @@ impl Api {
     async fn books(
         &self,
         #[oai(scope = "ListClosedDays::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first of the closed days; by default 30 days before `to`
         from: Parameter<Option<edge::Date>>,
         /// The last of the closed days; by default the last that is closed
@@ -217,7 +217,7 @@ impl Api {
     async fn archive(
         &self,
         #[oai(scope = "scope::BOOKS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first day
         from: Parameter<edge::Date>,
         /// The last day, included

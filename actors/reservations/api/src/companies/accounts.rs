@@ -1,6 +1,6 @@
 //! Operations on the account of a company.
 
-use api_types::{Body, PathId, PaymentMethodCode, Scoped, contract_date, scope};
+use api_types::{Body, PaymentMethodCode, Scoped, contract_date, id, scope};
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyInvoiceCreate, CompanyPaymentCreate,
     CompanyTransfer, CompanyWriteOffCreate, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
@@ -107,8 +107,8 @@ impl Api {
     async fn invoice(
         &self,
         #[oai(scope = "InvoiceCompany::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         new: Body<CompanyInvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let CompanyInvoiceCreate { until, reservation_id } = new.0;
@@ -135,8 +135,8 @@ impl Api {
     async fn pay(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         new: Body<CompanyPaymentCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let CompanyPaymentCreate { transfer, invoice_ids } = new.0;
@@ -154,8 +154,8 @@ impl Api {
     async fn refund(
         &self,
         #[oai(scope = "BILLING_AND_REFUNDS")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         new: Body<CompanyRefundCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let transfer = CompanyTransfer { amount: -new.0.transfer.amount, ..new.0.transfer };
@@ -175,8 +175,8 @@ impl Api {
     async fn settle(
         &self,
         #[oai(scope = "SettleBookings::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         new: Body<CompanySettlementCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let CompanySettlementCreate { reservation_ids, payout } = new.0;
@@ -204,8 +204,8 @@ impl Api {
     async fn write_off(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         new: Body<CompanyWriteOffCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let request = new.0.command(hotel, company, self.0.hotel(&caller.call(), hotel).await?.currency);
@@ -223,8 +223,8 @@ impl Api {
     async fn entry(
         &self,
         #[oai(scope = "GetAccountEntry::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
     ) -> Result<Json<CompanyEntry>, ApiError> {
@@ -244,8 +244,8 @@ impl Api {
     async fn reverse(
         &self,
         #[oai(scope = "ReverseCompanyPayment::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
         why: Body<CompanyEntryReverse>,
@@ -265,8 +265,8 @@ impl Api {
     async fn allocate(
         &self,
         #[oai(scope = "AllocateCompanyPayment::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         /// The number of the entry
         entry_number: Path<u32>,
         wanted: Body<CompanyPaymentAllocate>,
@@ -287,8 +287,8 @@ impl Api {
     async fn account(
         &self,
         #[oai(scope = "GetAccount::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
     ) -> Result<Json<CompanyAccount>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetAccount { hotel, company }).await?.into()))
     }
@@ -304,8 +304,8 @@ impl Api {
     async fn statement(
         &self,
         #[oai(scope = "GetStatement::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         /// The first date
         from: Parameter<edge::Date>,
         /// The last date, included; at most 731 days later
@@ -328,8 +328,8 @@ impl Api {
     async fn commission(
         &self,
         #[oai(scope = "GetCommission::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         /// The first date
         from: Parameter<edge::Date>,
         /// The last date, included; at most 731 days later
@@ -351,7 +351,7 @@ impl Api {
     async fn receivables(
         &self,
         #[oai(scope = "GetReceivables::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<ReceivablesReport>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel }).await?.into()))
     }

@@ -1,6 +1,6 @@
 //! Operations on companies, and on the company of a reservation.
 
-use api_types::{Body, PathId, Schema, Scoped, Update, scope};
+use api_types::{Body, Schema, Scoped, Update, id, scope};
 use contracts::reservations::{
     Company, CompanyDetails, CompanyPays, CreateCompany, GetCompany, ListCompanies, SetCompany, UpdateCompany,
 };
@@ -65,7 +65,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "CreateCompany::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<CompanyBody>,
     ) -> Result<Created<Schema<CompanyBody>>, ApiError> {
         let details = new.0.details;
@@ -81,7 +81,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only if changed at or after this instant
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<OptionalLimit>,
@@ -99,8 +99,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
         let request = GetCompany { hotel, company };
         self.0.call(&caller.call(), request).await.map(with_etag)
@@ -115,8 +115,8 @@ impl Api {
         &self,
         #[oai(scope = "UpdateCompany::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "company_id")] PathId(company): PathId<CompanyId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "company_id")] id::Path(company): id::Path<CompanyId>,
         change: Unchecked<Update<CompanyBody>, true>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
         let call = caller.call();
@@ -143,7 +143,7 @@ impl Api {
         &self,
         #[oai(scope = "SetCompany::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<ReservationCompanyCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let ReservationCompanyCreate { company_id, pays } = new.0;
@@ -165,7 +165,7 @@ impl Api {
         &self,
         #[oai(scope = "SetCompany::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), SetCompany { reservation, company: None, pays: None, expect }).await?;
         Ok(NoContent)

@@ -1,6 +1,6 @@
 //! The reservations of a hotel: a new one by staff, and the list of all, as pages or as one file.
 
-use api_types::{Body, PathId, Scoped, scope};
+use api_types::{Body, Scoped, id, scope};
 use contracts::reservations::{BookingFilter, DateType, ListHotelReservations, Position, Status};
 use domain::HotelId;
 use edge::{ApiError, Created, Csv, Cursor, Json, Limit, Page, SignedIn};
@@ -36,7 +36,7 @@ impl Api {
     async fn book(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let booked = book(&self.0, &caller, hotel, new.0).await?;
@@ -53,7 +53,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListHotelReservations::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
         date_type: Parameter<Option<BookingDateType>>,
         /// The first date
@@ -101,7 +101,7 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
         date_type: Parameter<Option<BookingDateType>>,
         /// The first date

@@ -1,6 +1,6 @@
 //! Check-in, check-out, no-show, and undoing them: for one stay, or for all stays of a reservation for which it is possible.
 
-use api_types::{OptionalBody, PathId, scope};
+use api_types::{OptionalBody, id, scope};
 use contracts::reservations::{
     CheckIn, CheckOut, DeskAction, GetReservation, GetRooms, NoShow, Reservation, RoomWarning, Status, Undo,
 };
@@ -37,7 +37,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.arrive(&caller, (reservation, None), expect).await
     }
@@ -54,7 +54,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -72,7 +72,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.miss(&caller, (reservation, None), expect).await
     }
@@ -85,7 +85,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, None), expect, DeskAction::CheckIn).await
     }
@@ -99,7 +99,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, None), expect, DeskAction::CheckOut).await
     }
@@ -113,7 +113,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, None), expect, DeskAction::NoShow).await
     }
@@ -130,10 +130,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.arrive(&caller, (reservation, Some(stay)), expect).await
     }
@@ -151,10 +151,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -175,10 +175,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.miss(&caller, (reservation, Some(stay)), expect).await
     }
@@ -195,10 +195,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckIn).await
     }
@@ -216,10 +216,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckOut).await
     }
@@ -237,10 +237,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::NoShow).await
     }

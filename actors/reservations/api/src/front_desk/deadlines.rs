@@ -1,6 +1,6 @@
 //! Options and deposits: the reservations that wait for their guests until a date.
 
-use api_types::{Body, PathId, scope};
+use api_types::{Body, id, scope};
 use contracts::reservations::{Deadline, ExtendDeadline, ListDeadlines, Position};
 use domain::{Date, HotelId, ReservationId};
 use edge::{ApiError, Cursor, Expected, Json, Limit, Page, SignedIn, WithETag};
@@ -37,7 +37,7 @@ impl Api {
     async fn options(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
@@ -52,7 +52,7 @@ impl Api {
     async fn deposits(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only those that were due before the hotel's business date
         overdue: Parameter<Option<bool>>,
         limit: Parameter<Limit>,
@@ -75,7 +75,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         extension: Body<OptionExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.extend(&caller, reservation, expect, Deadline::OfOption, extension.0.option_until).await
@@ -93,7 +93,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         extension: Body<DepositExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         self.extend(&caller, reservation, expect, Deadline::OfDeposit, extension.0.deposit_due_on).await

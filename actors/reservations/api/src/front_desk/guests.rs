@@ -1,6 +1,6 @@
 //! Operations on the records of guests.
 
-use api_types::{Body, Id, PathId, Schema, Scoped, Update};
+use api_types::{Body, Id, Schema, Scoped, Update, id};
 use contracts::reservations::{
     ChangedGuest, ContactDetails, CreateGuest, FindRegistered, FoundPerson, GetGuest, GuestPosition,
     GuestRecord, ListChangedGuests, ListGuestReservations, ListGuests, MergeGuests, Position, UpdateGuest,
@@ -128,7 +128,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListGuests::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
         /// or international form, the email address, a booking number, or the room of a guest in house
         #[oai(validator(max_length = 254))]
@@ -181,7 +181,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "CreateGuest::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<GuestBody>,
     ) -> Result<Created<Schema<GuestBody>>, ApiError> {
         let details = new.0.details;
@@ -197,8 +197,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let request = GetGuest { hotel, guest };
         self.0.call(&caller.call(), request).await.map(with_etag)
@@ -212,8 +212,8 @@ impl Api {
         &self,
         #[oai(scope = "UpdateGuest::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         change: Unchecked<Update<GuestBody>, true>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let call = caller.call();
@@ -237,8 +237,8 @@ impl Api {
     async fn reservations(
         &self,
         #[oai(scope = "ListGuestReservations::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
@@ -263,10 +263,10 @@ impl Api {
         &self,
         #[oai(scope = "MergeGuests::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The guest whose record stays
         #[oai(name = "guest_id")]
-        PathId(guest): PathId<GuestId>,
+        id::Path(guest): id::Path<GuestId>,
         merge: Body<GuestMerge>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let request = MergeGuests { hotel, guest, duplicate: merge.0.duplicate_id, expect };

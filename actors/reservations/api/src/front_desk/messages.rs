@@ -1,6 +1,6 @@
 //! The operations by which staff writes to a guest.
 
-use api_types::{Body, PathId, Scoped};
+use api_types::{Body, Scoped, id};
 use contracts::reservations::{
     self as contract, GetReservation, GuestMessage, ListNotes, MessageSubject, MessageText, SendKeys,
     SendMessage,
@@ -93,7 +93,7 @@ impl Api {
         &self,
         #[oai(scope = "SendMessage::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<ReservationMessageCreate>,
     ) -> Result<CreatedUnversioned<ReservationMessage>, ApiError> {
         let ReservationMessageCreate { email, subject, text, invoice_id } = new.0;
@@ -128,7 +128,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The message
         message_id: Path<String>,
     ) -> Result<Json<ReservationMessage>, ApiError> {
@@ -150,7 +150,7 @@ impl Api {
         &self,
         #[oai(scope = "SendKeys::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), SendKeys { reservation, expect }).await?;
         Ok(NoContent)

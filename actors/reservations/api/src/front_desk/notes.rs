@@ -1,6 +1,6 @@
 //! Operations on the notes of staff, about a reservation or about a guest.
 
-use api_types::{Body, Id, PathId, Scoped, id_in_path};
+use api_types::{Body, Id, Scoped, id, id_in_path};
 use contracts::reservations::{
     self as contract, AddGuestNote, AddNote, GetGuest, ListNotes, Note, NoteText, RemoveGuestNote,
 };
@@ -78,7 +78,7 @@ impl Api {
         &self,
         #[oai(scope = "AddNote::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<ReservationNote>, ApiError> {
         let index =
@@ -104,7 +104,7 @@ impl Api {
     async fn list_of_reservation(
         &self,
         #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationNote>>, ApiError> {
@@ -126,7 +126,7 @@ impl Api {
     async fn get_of_reservation(
         &self,
         #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<Json<ReservationNote>, ApiError> {
@@ -146,8 +146,8 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<GuestNote>>, ApiError> {
@@ -169,8 +169,8 @@ impl Api {
         &self,
         #[oai(scope = "AddGuestNote::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         new: Body<NoteCreate>,
     ) -> Result<CreatedUnversioned<GuestNote>, ApiError> {
         let mut record =
@@ -192,8 +192,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetGuest::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<Json<GuestNote>, ApiError> {
@@ -216,8 +216,8 @@ impl Api {
         &self,
         #[oai(scope = "RemoveGuestNote::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "guest_id")] PathId(guest): PathId<GuestId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "guest_id")] id::Path(guest): id::Path<GuestId>,
         /// The note
         note_id: Path<String>,
     ) -> Result<NoContent, ApiError> {

@@ -1,6 +1,6 @@
 //! Staff enters the portal of a booking, and its number there.
 
-use api_types::{Body, PathId, Scoped};
+use api_types::{Body, Scoped, id};
 use contracts::reservations::{PortalEntry, SetPortal};
 use domain::ReservationId;
 use edge::{ApiError, Expected, NoContent, SignedIn, WithETag};
@@ -27,7 +27,7 @@ impl Api {
         &self,
         #[oai(scope = "SetPortal::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<PortalEntry>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let request = SetPortal { reservation, portal: Some(new.0), expect };
@@ -49,7 +49,7 @@ impl Api {
         &self,
         #[oai(scope = "SetPortal::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), SetPortal { reservation, portal: None, expect }).await?;
         Ok(NoContent)

@@ -1,6 +1,6 @@
 //! Operations on the guest register.
 
-use api_types::{Body, Id, PathId, Schema, Scoped, scope};
+use api_types::{Body, Id, Schema, Scoped, id, scope};
 use contracts::reservations::{
     BookingNumber, GetRegistrationForms, GetRegistrations, GetReservation, ListRegister, Nights, Register,
     RegisterEntry, RegisteredPerson, Registration, Reservation,
@@ -63,8 +63,8 @@ impl Api {
     async fn registration(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
-        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
+        #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
         let call = caller.call();
@@ -85,8 +85,8 @@ impl Api {
         &self,
         #[oai(scope = "Register::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
-        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
+        #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
         form: Body<Registration>,
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
@@ -105,7 +105,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListRegister::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first date of arrival
         from: Parameter<edge::Date>,
         /// The last date of arrival, included
@@ -130,7 +130,7 @@ impl Api {
     async fn file(
         &self,
         #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first date of arrival
         from: Parameter<edge::Date>,
         /// The last date of arrival, included

@@ -1,7 +1,7 @@
 //! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
 //! calendar.
 
-use api_types::{PathId, Scoped};
+use api_types::{Scoped, id};
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, ExtraChoice, GetReservation, Guest, GuestDetails,
     ListCalendarChanges, ListNotes, PortalEntry, Reason, RecordedChange, Requests, Reservation,
@@ -207,7 +207,7 @@ impl Api {
     async fn history(
         &self,
         #[oai(scope = "ListNotes::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
@@ -232,7 +232,7 @@ impl Api {
     async fn changes(
         &self,
         #[oai(scope = "ListCalendarChanges::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
@@ -255,7 +255,7 @@ impl Api {
     async fn undo_change(
         &self,
         #[oai(scope = "UndoCalendarChange::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The number of the change
         change_number: Path<u32>,
     ) -> Result<NoContent, ApiError> {

@@ -1,6 +1,6 @@
 //! The stays of a hotel: by status and room, and the lists of a day.
 
-use api_types::{Balance, Id, PathId, Scoped, scope};
+use api_types::{Balance, Id, Scoped, id, scope};
 use contracts::reservations::{
     DayList, FoundStays, GetDayList, ListPaymentRequests, ListStays, ListedStay, Occupant, Reservation,
 };
@@ -90,7 +90,7 @@ impl Api {
     async fn stays(
         &self,
         #[oai(scope = "ListStays::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The status; by default `in_house`
         status: Parameter<Option<StayStatus>>,
         /// Only in the room with this number on its door. Case is ignored.
@@ -134,7 +134,7 @@ impl Api {
     async fn arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
@@ -150,7 +150,7 @@ impl Api {
     async fn departures(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
@@ -167,7 +167,7 @@ impl Api {
     async fn in_house(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
@@ -184,7 +184,7 @@ impl Api {
     async fn overdue_arrivals(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
         limit: Parameter<OptionalLimit>,
@@ -200,7 +200,7 @@ impl Api {
     async fn payment_requests(
         &self,
         #[oai(scope = "ListPaymentRequests::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 use std::{io, iter};
 
-use api_types::{Id, PathId, Schema, Scoped};
+use api_types::{Id, Schema, Scoped, id};
 use contracts::reservations::{self, GetAri, InvalidField, Nights, Refusal};
 use domain::{Currency, DayRestrictions, HotelId, RatePlanId, RoomType, RoomTypeId};
 use edge::{ApiError, Json, SignedIn};
@@ -80,7 +80,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetAri::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included

@@ -1,6 +1,6 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use api_types::{Body, Id, PathId, RatePlanRestriction, Scoped, scope};
+use api_types::{Body, Id, RatePlanRestriction, Scoped, id, scope};
 use contracts::reservations::{
     self, GetBlockedRooms, GetCalendar, GetCalendarVersion, Nights, RoomNights, SetCalendar,
 };
@@ -85,8 +85,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetBlockedRooms::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -118,8 +118,8 @@ impl Api {
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         /// If true, nothing changes: the response is the result that the update would have
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -136,7 +136,7 @@ impl Api {
     async fn get_all(
         &self,
         #[oai(scope = "GetCalendar::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -168,7 +168,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// If true, nothing changes: the response is the result that the update would have
         #[oai(default)]
         dry_run: Parameter<bool>,

@@ -1,6 +1,6 @@
 //! Operations on hotels and their room types, for staff.
 
-use api_types::{Creation, Members, PathId, Schema, Scoped, Update, scope};
+use api_types::{Creation, Members, Schema, Scoped, Update, id, scope};
 use contracts::reservations::{
     GetManagedHotel, GetTaxProgress, ListHotelSummaries, ListManagedHotels, ManagedHotel, Refusal,
 };
@@ -149,7 +149,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         self.read(&caller.call(), hotel).await.map(with_etag)
     }
@@ -163,7 +163,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// If true, nothing changes: the response shows the hotel as it would be, and the reservations that would get other taxes
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -200,7 +200,7 @@ impl Api {
     async fn get_tax_change(
         &self,
         #[oai(scope = "GetTaxProgress::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<Json<TaxChange>, ApiError> {
         Ok(Json(self.0.call(&caller.call(), GetTaxProgress { hotel }).await?.into()))
     }
@@ -212,7 +212,7 @@ impl Api {
     async fn list_room_types(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
@@ -227,7 +227,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
         let found = self.read(&caller.call(), hotel).await?;
@@ -249,8 +249,8 @@ impl Api {
     async fn get_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
     ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
         Entries::of(&self.0, &caller, hotel).get::<RoomTypeInput>(&room_type.to_string()).await
     }
@@ -267,8 +267,8 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         request: &poem::Request,
         change: Unchecked<Update<RoomTypeInput>, true>,
     ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {

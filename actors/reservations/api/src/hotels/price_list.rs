@@ -1,6 +1,6 @@
 //! Operations on rate plans, extras and promotion codes.
 
-use api_types::{Body, PathId, Schema, Update, scope};
+use api_types::{Body, Schema, Update, id, scope};
 use domain::input::{PromotionRule, RatePlanInput};
 use domain::{Extra, HotelId, Promotion, RoomTypeId};
 use edge::{
@@ -27,8 +27,8 @@ impl Api {
     async fn list_rate_plans(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RatePlanInput>>>, ApiError> {
@@ -50,8 +50,8 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         new: Body<RatePlanInput>,
     ) -> Result<Created<Schema<RatePlanInput>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect);
@@ -69,8 +69,8 @@ impl Api {
     async fn get_rate_plan(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
@@ -90,8 +90,8 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
         /// If true, nothing changes: the response shows the rate plan as it would be
@@ -116,8 +116,8 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_type_id")] PathId(room_type): PathId<RoomTypeId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
@@ -132,7 +132,7 @@ impl Api {
     async fn list_extras(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<Extra>>>, ApiError> {
@@ -147,7 +147,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<Extra>,
     ) -> Result<Created<Schema<Extra>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
@@ -161,7 +161,7 @@ impl Api {
     async fn get_extra(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The extra
         extra_id: Path<String>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
@@ -176,7 +176,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The extra
         extra_id: Path<String>,
         /// If true, nothing changes: the response shows the extra as it would be
@@ -196,7 +196,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The extra
         extra_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
@@ -211,7 +211,7 @@ impl Api {
     async fn list_promotions(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<PromotionRule>>>, ApiError> {
@@ -226,7 +226,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<PromotionRule>,
     ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
         let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
@@ -244,7 +244,7 @@ impl Api {
     async fn get_promotion(
         &self,
         #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
@@ -263,7 +263,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
         change: Unchecked<Update<PromotionRule>, true>,
@@ -284,7 +284,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<NoContent, ApiError> {

@@ -1,6 +1,6 @@
 //! The bill to hand over.
 
-use api_types::{PathId, Scoped};
+use api_types::{id, scope};
 use contracts::reservations::{GetCompany, GetReservation, Payer, Refusal};
 use domain::ReservationId;
 use edge::{ApiError, Pdf, Problem, SignedIn, problem_types};
@@ -21,8 +21,8 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/bill.pdf", method = "get", operation_id = "getBill")]
     async fn bill(
         &self,
-        #[oai(scope = "GetCompany::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// `booker`, which is the default. For staff also the id of a stay, for its guest, or the id of a company
         #[oai(validator(min_length = 1, max_length = 64))]
         payer: Parameter<Option<String>>,

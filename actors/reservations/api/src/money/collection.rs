@@ -1,6 +1,6 @@
 //! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
 
-use api_types::{OptionalBody, PathId, Scoped};
+use api_types::{OptionalBody, Scoped, id};
 use contracts::reservations::{PaymentLinkCreate, RequestPayment, RetryCharge, SavedCardCharge, WaiveFees};
 use domain::ReservationId;
 use edge::{ApiError, Expected, SignedIn, WithETag};
@@ -26,7 +26,7 @@ impl Api {
         &self,
         #[oai(scope = "RequestPayment::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         link: OptionalBody<PaymentLinkCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
@@ -51,7 +51,7 @@ impl Api {
         &self,
         #[oai(scope = "RetryCharge::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         charge: OptionalBody<SavedCardCharge>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
@@ -71,7 +71,7 @@ impl Api {
         &self,
         #[oai(scope = "WaiveFees::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let found = self.0.call(&caller.call(), WaiveFees { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))

@@ -1,6 +1,6 @@
 //! Staff puts a bill right: write-offs, split charges, explained refunds, and reinstated cancellations.
 
-use api_types::{Body, OptionalBody, PathId, Payer, Scoped, scope};
+use api_types::{Body, OptionalBody, Payer, Scoped, id, scope};
 use contracts::reservations::{
     ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, RefundExplain, Reinstate, SplitLine,
     WriteOff, WriteOffInput,
@@ -64,7 +64,7 @@ impl Api {
         &self,
         #[oai(scope = "WriteOff::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<WriteOffCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let WriteOffCreate { part, payer } = new.0;
@@ -96,7 +96,7 @@ impl Api {
         &self,
         #[oai(scope = "SplitLine::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The line
         line_number: Path<u32>,
         part: Body<FolioLineSplit>,
@@ -126,7 +126,7 @@ impl Api {
         &self,
         #[oai(scope = "ExplainRefund::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         choice: Body<RefundExplain>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let RefundExplain { payment_id, beyond_credit, why } = choice.0;
@@ -154,7 +154,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<ExternalAmountCorrect>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let ExternalAmountCorrect { kind, amount } = new.0;
@@ -175,10 +175,10 @@ impl Api {
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The id that the room had
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
         let (call, expect) = (caller.call(), expect);
@@ -203,7 +203,7 @@ impl Api {
         &self,
         #[oai(scope = "Reinstate::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         why: OptionalBody<ReasonInput>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let request = Reinstate { reservation, reason: why.0.reason, expect };

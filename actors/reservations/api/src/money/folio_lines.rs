@@ -1,6 +1,6 @@
 //! The lines of all folios of a hotel.
 
-use api_types::{PathId, Scoped};
+use api_types::{Scoped, id};
 use contracts::reservations::{BooksFilter, ListFolioLines};
 use domain::HotelId;
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
@@ -23,7 +23,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListFolioLines::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only with this `date` or a later one
         from: Parameter<Option<edge::Date>>,
         /// Only with this `date` or an earlier one

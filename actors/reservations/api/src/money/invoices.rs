@@ -1,6 +1,6 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Balance, Body, Id, Money, PathId, Payer, Schema, Scoped, scope};
+use api_types::{Balance, Body, Id, Money, Payer, Schema, Scoped, id, scope};
 use contracts::reservations::{
     self, Buyer, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     LineNumbers, ListInvoices, ListReservationInvoices,
@@ -252,7 +252,7 @@ impl Api {
         &self,
         #[oai(scope = "IssueInvoice::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let InvoiceCreate { buyer, payer, line_numbers, prepaid_amount, payment_days, language, plain_bill } =
@@ -286,7 +286,7 @@ impl Api {
     async fn of_reservation(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
@@ -307,7 +307,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListInvoices::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only those with an open amount
         #[oai(default)]
         only_open: Parameter<bool>,
@@ -345,7 +345,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
+        #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<WithETag<Invoice>, ApiError> {
         let status = self.read(&caller, invoice).await?.status;
         Ok(WithETag::new(status.version(), status.into()))
@@ -358,7 +358,7 @@ impl Api {
     async fn document(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
+        #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Pdf, ApiError> {
         let InvoiceDocument { status, issued, letterhead } = self.read(&caller, invoice).await?;
         let call = self.0.service_call().await?;
@@ -376,7 +376,7 @@ impl Api {
     async fn xml(
         &self,
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
+        #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Xml, ApiError> {
         let InvoiceDocument { status, issued, .. } = self.read(&caller, invoice).await?;
         let Some(xml) = invoice_xml(&status.invoice, &issued) else {
@@ -396,7 +396,7 @@ impl Api {
         &self,
         #[oai(scope = "IssueCreditNote::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected<u64>,
-        #[oai(name = "invoice_id")] PathId(invoice): PathId<InvoiceId>,
+        #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Created<Invoice>, ApiError> {
         Ok(created(self.0.call(&caller.call(), IssueCreditNote { invoice, expect }).await?))
     }

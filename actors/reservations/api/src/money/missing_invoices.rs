@@ -1,6 +1,6 @@
 //! Revenue without an invoice.
 
-use api_types::{Balance, Money, PathId, Payer, Schema, Scoped, scope};
+use api_types::{Balance, Money, Payer, Schema, Scoped, id, scope};
 use contracts::reservations::{self, GetReservation, InvoiceGap, ListMissingInvoices, Position};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
@@ -60,7 +60,7 @@ impl Api {
     async fn uninvoiced_reservations(
         &self,
         #[oai(scope = "ListMissingInvoices::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
@@ -86,7 +86,7 @@ impl Api {
     async fn uninvoiced_charges(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<Json<UninvoicedCharges>, ApiError> {
         let call = caller.call().masked();
         let found = self.0.call(&call, GetReservation { reservation }).await?;

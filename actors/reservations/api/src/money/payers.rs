@@ -1,6 +1,6 @@
 //! Staff decides who pays the charges of a folio.
 
-use api_types::{Body, PathId, Payer, RoutingPayer, Scoped};
+use api_types::{Body, Payer, RoutingPayer, Scoped, id};
 use contracts::reservations::{LineNumbers, MoveLines, Routing, SetRouting};
 use domain::ReservationId;
 use edge::{ApiError, Expected, SignedIn, WithETag};
@@ -51,7 +51,7 @@ impl Api {
         &self,
         #[oai(scope = "MoveLines::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         moved: Body<FolioLinesMove>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let payer = moved.0.payer.into_contract(reservation)?;
@@ -73,7 +73,7 @@ impl Api {
         &self,
         #[oai(scope = "SetRouting::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<FolioRoutingCreate>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let FolioRoutingCreate { room_charges, other_charges, move_lines } = new.0;

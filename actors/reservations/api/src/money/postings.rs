@@ -1,6 +1,6 @@
 //! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio.
 
-use api_types::{Body, OptionalBody, PathId, Payer, Scoped, scope};
+use api_types::{Body, OptionalBody, Payer, Scoped, id, scope};
 use contracts::reservations::{
     ChargeInput, DiscountInput, GetFolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineNumbers,
     ListedItemInput, NewLine, PostLine, PostedLine, ReasonInput, Refusal, ReverseLine, TaxWaiverInput,
@@ -93,7 +93,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<FolioLineCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let request = new.0.placement.request(reservation, expect, new.0.charge.into())?;
@@ -112,7 +112,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<FolioExtraCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let request = new.0.placement.request(reservation, expect, new.0.item.into())?;
@@ -132,7 +132,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<FolioDiscountCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let FolioDiscountCreate { discount, line_numbers, placement } = new.0;
@@ -154,7 +154,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<FolioTaxWaiverCreate>,
     ) -> Result<Created<FolioLine>, ApiError> {
         let request = new.0.placement.request(reservation, expect, new.0.waiver.into())?;
@@ -172,7 +172,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetFolioLine::SCOPE")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The line
         line_number: Path<u32>,
     ) -> Result<Json<FolioLine>, ApiError> {
@@ -195,7 +195,7 @@ impl Api {
         &self,
         #[oai(scope = "ReverseLine::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The line
         line_number: Path<u32>,
         why: OptionalBody<ReasonInput>,

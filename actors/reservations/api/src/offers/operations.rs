@@ -1,6 +1,6 @@
 //! Offers: the prices of a stay.
 
-use api_types::PathId;
+use api_types::id;
 use contracts::reservations::{
     ExtraChoice, GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests,
 };
@@ -31,7 +31,7 @@ impl Api {
         &self,
         caller: Caller,
         http: &poem::Request,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The check-in date, local to the hotel
         check_in: Parameter<edge::Date>,
         /// The check-out date

@@ -1,6 +1,6 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Body, Money, OptionalBody, PathId, Schema, Scoped};
+use api_types::{Body, Money, OptionalBody, Schema, Scoped, id};
 use contracts::reservations::{
     self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStay, GetReservation, Quote, StayChange,
     WithdrawChange,
@@ -125,7 +125,7 @@ impl Api {
         #[oai(scope = "ChangeStay::SCOPE")] caller: SignedIn,
         request: &poem::Request,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// If true, nothing changes: the response shows the cost of the change
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -156,7 +156,7 @@ impl Api {
         &self,
         #[oai(scope = "AddStays::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<ChosenOffers>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let (quote, guest_names) = self.0.open_offers(new.0)?;
@@ -181,10 +181,10 @@ impl Api {
         &self,
         #[oai(scope = "CancelRoom::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
         #[oai(name = "stay_id")]
-        PathId(stay): PathId<StayId>,
+        id::Path(stay): id::Path<StayId>,
         /// If true, nothing changes: the response shows the cost
         #[oai(default)]
         dry_run: Parameter<bool>,
@@ -219,7 +219,7 @@ impl Api {
         &self,
         #[oai(scope = "WithdrawChange::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let found = self.0.call(&caller.call(), WithdrawChange { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))

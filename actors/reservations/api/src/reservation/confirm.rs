@@ -1,6 +1,6 @@
 //! Confirms a hold for which nothing is due now.
 
-use api_types::{OptionalBody, PathId, scope};
+use api_types::{OptionalBody, id, scope};
 use contracts::reservations::{Awaited, EmailCode, GetReservation, Reservation, UnpaidLimit};
 use domain::ReservationId;
 use edge::{ApiError, Expected, Problem, SignedIn, WithETag, problem_types};
@@ -56,7 +56,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         proof: OptionalBody<ReservationConfirm>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let ReservationConfirm { email_code: code, by_transfer } = proof.0;

@@ -1,6 +1,6 @@
 //! Enquiries: a guest who cannot book asks for rooms, and staff answers.
 
-use api_types::{Body, Id, Members, PathId, Scoped, scope};
+use api_types::{Body, Id, Members, Scoped, id, scope};
 use contracts::reservations::{
     self as contract, DismissEnquiries, ENQUIRIES_MAX, EnquiryDetails, GetEnquiry, ListEnquiries,
     SendEnquiry, SentEnquiry,
@@ -70,7 +70,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<EnquiryDetails>,
     ) -> Result<CreatedUnversioned<Enquiry>, ApiError> {
         let details = new.0;
@@ -89,7 +89,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "ListEnquiries::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Enquiry>>, ApiError> {
@@ -108,8 +108,8 @@ impl Api {
     async fn enquiry(
         &self,
         #[oai(scope = "GetEnquiry::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "enquiry_id")] PathId(enquiry): PathId<EnquiryId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "enquiry_id")] id::Path(enquiry): id::Path<EnquiryId>,
     ) -> Result<Json<Enquiry>, ApiError> {
         let request = GetEnquiry { hotel, enquiry };
         Ok(Json(self.0.call(&caller.call(), request).await?.into()))
@@ -122,7 +122,7 @@ impl Api {
     async fn dismiss(
         &self,
         #[oai(scope = "DismissEnquiries::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         chosen: Body<EnquiryDismiss>,
     ) -> Result<NoContent, ApiError> {
         let enquiries = chosen.0.enquiry_ids;

@@ -1,6 +1,6 @@
 //! Operations on reservations: create, read, change, cancel, and their documents.
 
-use api_types::{Body, OptionalBody, PathId, Scoped, Update, scope};
+use api_types::{Body, OptionalBody, Scoped, Update, id, scope};
 use contracts::reservations::{
     Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
     ListReservations, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, UpdateReservation,
@@ -144,7 +144,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
@@ -161,7 +161,7 @@ impl Api {
     async fn folio(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
@@ -179,7 +179,7 @@ impl Api {
         &self,
         #[oai(scope = "UpdateReservation::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expected): Expected,
-        #[oai(name = "reservation_id")] PathId(id): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(id): id::Path<ReservationId>,
         body: Unchecked<Update<ReservationUpdate>, true>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
@@ -229,7 +229,7 @@ impl Api {
         &self,
         #[oai(scope = "Cancel::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         cancellation: OptionalBody<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
@@ -251,7 +251,7 @@ impl Api {
     async fn confirmation(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
@@ -288,7 +288,7 @@ impl Api {
     async fn calendar(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
@@ -313,7 +313,7 @@ impl Api {
         &self,
         #[oai(scope = "SendLink::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
         let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
@@ -333,7 +333,7 @@ impl Api {
         &self,
         #[oai(scope = "RevokeLinks::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), RevokeLinks { reservation, expect }).await?;
         Ok(NoContent)

@@ -1,6 +1,6 @@
 //! Staff agrees a price after the booking.
 
-use api_types::{Body, PathId, scope};
+use api_types::{Body, id, scope};
 use contracts::reservations::{
     AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetReservation, PreviewPrice, Refusal,
 };
@@ -55,7 +55,7 @@ impl Api {
         &self,
         #[oai(scope = "DESK_AND_REFUNDS")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// If true, nothing changes: the response shows the difference
         #[oai(default)]
         dry_run: Parameter<bool>,

@@ -1,6 +1,6 @@
 //! The guest's review of a stay.
 
-use api_types::{Body, PathId, Review, scope};
+use api_types::{Body, Review, id, scope};
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
@@ -22,7 +22,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         review: Body<ReviewText>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), ReviewStay { reservation, content: review.0, expect }).await?;
@@ -36,7 +36,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<Json<Review>, ApiError> {
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;

@@ -1,6 +1,6 @@
 //! Operations on the closures of rooms, and on their own calendar feeds.
 
-use api_types::{Body, Id, PathId, Schema, Scoped};
+use api_types::{Body, Id, Schema, Scoped, id};
 use contracts::reservations::{
     self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
     Nights, ReplaceFeedKey,
@@ -80,7 +80,7 @@ impl Api {
     async fn closures(
         &self,
         #[oai(scope = "ListClosures::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -109,8 +109,8 @@ impl Api {
     async fn book(
         &self,
         #[oai(scope = "BookClosure::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "feed_id")] id::Path(feed): id::Path<FeedId>,
         new: Body<ClosureStay>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let stay = new.0;
@@ -132,8 +132,8 @@ impl Api {
     async fn dismiss(
         &self,
         #[oai(scope = "DismissFeedTasks::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "feed_id")] PathId(feed): PathId<FeedId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "feed_id")] id::Path(feed): id::Path<FeedId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), DismissFeedTasks { hotel, feed }).await?;
         Ok(NoContent)
@@ -150,8 +150,8 @@ impl Api {
     async fn link(
         &self,
         #[oai(scope = "GetFeedKey::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
         let path = self.0.call(&caller.call(), GetFeedKey { hotel, room }).await?.path;
         Ok(Json(RoomCalendarLink { url: format!("{}{path}", self.0.links.root()) }))
@@ -168,11 +168,11 @@ impl Api {
     async fn replace_link(
         &self,
         #[oai(scope = "ReplaceFeedKey::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
         self.0.call(&caller.call(), ReplaceFeedKey { hotel, room }).await?;
-        self.link(caller, PathId(hotel), PathId(room)).await
+        self.link(caller, id::Path(hotel), id::Path(room)).await
     }
 
     /// Get a room's calendar feed
@@ -187,8 +187,8 @@ impl Api {
     async fn calendar(
         &self,
         caller: Caller,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         /// The secret in the address of the feed
         #[oai(default, validator(max_length = 64))]
         key: Parameter<String>,

@@ -1,6 +1,6 @@
 //! Operations of housekeeping and the kitchen: head counts, minibars and faults. They need no right to read reservations.
 
-use api_types::{Body, Id, MealPlan, PathId, Scoped, scope};
+use api_types::{Body, Id, MealPlan, Scoped, id, scope};
 use contracts::reservations::{
     self, CloseFault, FaultInput, GetMinibar, ListHeadCounts, ListRooms, MINIBAR_QUANTITY_MAX, PostMinibar,
     ReportFault, UndoMinibar,
@@ -193,7 +193,7 @@ impl Api {
     async fn head_counts(
         &self,
         #[oai(scope = "ListHeadCounts::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The date on which the night begins
         date: Parameter<edge::Date>,
     ) -> Result<Json<HeadCounts>, ApiError> {
@@ -209,8 +209,8 @@ impl Api {
     async fn minibar(
         &self,
         #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
     ) -> Result<Json<Minibar>, ApiError> {
         self.read_minibar(&caller, hotel, room).await
     }
@@ -226,8 +226,8 @@ impl Api {
     async fn post_minibar(
         &self,
         #[oai(scope = "PostMinibar::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         taken: Body<MinibarPosting>,
     ) -> Result<Json<Minibar>, ApiError> {
         let MinibarPosting { first_night, articles } = taken.0;
@@ -247,8 +247,8 @@ impl Api {
     async fn reverse_minibar_line(
         &self,
         #[oai(scope = "UndoMinibar::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         /// One of the `lines` of a stay
         line_number: Path<u32>,
         mistake: Body<MinibarReversal>,
@@ -265,7 +265,7 @@ impl Api {
     async fn faults(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<RoomFault>>, ApiError> {
@@ -293,8 +293,8 @@ impl Api {
     async fn report_fault(
         &self,
         #[oai(scope = "ReportFault::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         fault: Body<FaultInput>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), ReportFault { hotel, room, description: fault.0.description }).await?;
@@ -312,8 +312,8 @@ impl Api {
     async fn close_fault(
         &self,
         #[oai(scope = "CloseFault::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         fault: Body<FaultInput>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), CloseFault { hotel, room, description: fault.0.description }).await?;

@@ -1,6 +1,6 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
-use api_types::{Body, Id, PathId, Schema, Scoped, Update, scope};
+use api_types::{Body, Id, Schema, Scoped, Update, id, scope};
 use contracts::reservations::{
     self, AddOutage, AddRooms, Condition, EndOutage, GetRooms, ListRooms, Nights, OutageInput, Refusal,
     RemoveRoom, RoomInput, RoomStatus, SetCondition, UpdateRoom,
@@ -103,7 +103,7 @@ impl Api {
     async fn list(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<OptionalLimit>,
@@ -121,7 +121,7 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "AddRooms::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<RoomInput>,
     ) -> Result<Created<Room>, ApiError> {
         let RoomInput { number, room_type } = new.0;
@@ -141,8 +141,8 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
     ) -> Result<WithETag<Room>, ApiError> {
         self.read(&caller, hotel, room).await
     }
@@ -155,8 +155,8 @@ impl Api {
         &self,
         #[oai(scope = "UpdateRoom::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         change: Unchecked<Update<RoomInput>, true>,
     ) -> Result<WithETag<Room>, ApiError> {
         let new = api_types::changes(&change)?;
@@ -174,8 +174,8 @@ impl Api {
         &self,
         #[oai(scope = "RemoveRoom::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
     ) -> Result<NoContent, ApiError> {
         self.0.call(&caller.call(), RemoveRoom { hotel, room, expect }).await?;
         Ok(NoContent)
@@ -193,8 +193,8 @@ impl Api {
         &self,
         #[oai(scope = "SetCondition::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         change: Body<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
         let condition = change.0.condition;
@@ -216,8 +216,8 @@ impl Api {
         &self,
         #[oai(scope = "AddOutage::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         new: Body<OutageInput>,
     ) -> Result<Created<Room>, ApiError> {
         let OutageInput { from, to, reason } = new.0;
@@ -239,8 +239,8 @@ impl Api {
         &self,
         #[oai(scope = "EndOutage::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
-        #[oai(name = "room_id")] PathId(room): PathId<RoomId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
+        #[oai(name = "room_id")] id::Path(room): id::Path<RoomId>,
         /// The first night of the period
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {

@@ -1,6 +1,6 @@
 //! Two stays exchange their rooms.
 
-use api_types::{Body, PathId, Scoped};
+use api_types::{Body, Scoped, id};
 use contracts::reservations::{SwapRooms, SwappedStay};
 use domain::{Date, ReservationId, RoomId, StayId};
 use edge::{ApiError, Expected, SignedIn, WithETag};
@@ -42,8 +42,8 @@ impl Api {
         &self,
         #[oai(scope = "SwapRooms::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
-        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
+        #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
         swap: Body<RoomSwap>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;

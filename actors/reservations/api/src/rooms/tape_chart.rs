@@ -1,6 +1,6 @@
 //! Operations on the stays in numbered rooms.
 
-use api_types::{Body, Id, PathId, Scoped};
+use api_types::{Body, Id, Scoped, id};
 use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayId};
 use edge::{ApiError, Expected, Json, SignedIn, WithETag};
@@ -90,7 +90,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetTapeChart::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
@@ -118,8 +118,8 @@ impl Api {
         &self,
         #[oai(scope = "AssignRoom::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
-        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
+        #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
         new: Body<RoomAssignment>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
@@ -141,8 +141,8 @@ impl Api {
         &self,
         #[oai(scope = "AssignRoom::SCOPE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "reservation_id")] PathId(reservation): PathId<ReservationId>,
-        #[oai(name = "stay_id")] PathId(stay): PathId<StayId>,
+        #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
+        #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
         let found = self

@@ -1,7 +1,7 @@
 //! The reservations of portals. They go through the inbox of `channels`, and the response waits for the result.
 
 use api_types::channel_message::ChannelMessage;
-use api_types::{Body, PathId, Scoped, scope};
+use api_types::{Body, Scoped, id, scope};
 use contracts::channels::{
     self, AwaitBooking, CHANNEL_NIGHTS_MAX, ChannelBooking, ChannelPayment, ChannelStatus, ChannelTouristTax,
     DeliverBooking, Delivery, IncludedCharge, MessageStatus, TOURIST_TAX_NAME, VirtualCard,
@@ -257,7 +257,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::CHANNEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] Expected(expect): Expected,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
         channel: Path<String>,
@@ -313,7 +313,7 @@ impl Api {
     async fn get(
         &self,
         #[oai(scope = "GetChannelReservation::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
         channel: Path<String>,

@@ -1,6 +1,6 @@
 //! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
 
-use api_types::{Creation, PathId, Schema, Scoped, read_body, scope};
+use api_types::{Creation, Schema, Scoped, id, read_body, scope};
 use contracts::reservations::{
     BeginExport, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords, ListBy,
     ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms, TransferredRecord,
@@ -94,7 +94,7 @@ impl Api {
     async fn hotel(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<JsonLines, ApiError> {
         let mut hotel = self.0.hotel(&caller.call(), hotel).await?;
         self.0.call(&caller.call(), BeginExport { hotel: hotel.id, is_books: false }).await?;
@@ -132,7 +132,7 @@ impl Api {
     async fn reservations(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
@@ -181,7 +181,7 @@ impl Api {
     async fn records(
         &self,
         #[oai(scope = "ExportRecords::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<OriginalRecord>>>, ApiError> {
@@ -228,7 +228,7 @@ impl Api {
     async fn import(
         &self,
         #[oai(scope = "ImportRecords::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         records: Unread<Creation<OriginalRecords>>,
     ) -> Result<Json<OriginalRecordsResult>, ApiError> {
         // Only bytes from the hotel's staff are read.
@@ -247,7 +247,7 @@ impl Api {
     async fn invoices(
         &self,
         #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<InvoiceRecord>>>, ApiError> {
@@ -290,7 +290,7 @@ impl Api {
     async fn import_invoices(
         &self,
         #[oai(scope = "ImportInvoices::SCOPE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         records: Unread<Creation<InvoiceRecords>>,
     ) -> Result<NoContent, ApiError> {
         // Only bytes from the hotel's staff are read.

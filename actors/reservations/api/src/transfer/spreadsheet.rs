@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api_types::{Body, PathId, scope};
+use api_types::{Body, id, scope};
 use contracts::reservations::Refusal;
 use domain::HotelId;
 use edge::{ApiError, Json, SignedIn};
@@ -179,7 +179,7 @@ impl Api {
     async fn import(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
-        #[oai(name = "hotel_id")] PathId(hotel): PathId<HotelId>,
+        #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         /// If true, nothing changes: the response is the result that the import would have
         #[oai(default)]
         dry_run: Parameter<bool>,

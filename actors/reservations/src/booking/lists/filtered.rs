@@ -13,7 +13,7 @@ use super::booking_index;
 use super::booking_index::{BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
 use super::pages::changed_after;
 use crate::booking::indexes::BOOKING_LIST;
-use crate::booking::queries::reservation;
+use crate::booking::visible::reservation;
 use crate::frame::{access, zone};
 use crate::hotel::queries::hotel;
 

@@ -16,7 +16,7 @@ use protocol::Principal;
 
 use super::of_guest;
 use crate::booking::indexes::{BY_NUMBER, BY_REFERENCE};
-use crate::booking::queries::reservation;
+use crate::booking::visible::reservation;
 use crate::frame::access;
 use crate::guests::search_terms;
 use crate::guests::search_terms::{DETAIL, NAME, SORTED, Term};

@@ -5,7 +5,7 @@ use domain::{Date, Hotel, ReservationId};
 use group::View;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::booking::queries::reservation;
+use crate::booking::visible::reservation;
 use crate::hotel::queries::{business_date, hotel};
 use crate::records::indexes::MISSING_INVOICES;
 

@@ -9,7 +9,7 @@ use group::View;
 use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::booking::queries::reservation;
+use crate::booking::visible::reservation;
 use crate::frame::access;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
 

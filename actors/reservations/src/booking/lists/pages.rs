@@ -10,7 +10,7 @@ use protocol::{Principal, Timestamp};
 
 use super::booking_index::{BY_CHECK_IN, Sublist};
 use crate::booking::indexes::{BOOKING_LIST, BY_OWNER, BY_REFERENCE, CHANGED};
-use crate::booking::queries::reservation;
+use crate::booking::visible::reservation;
 use crate::frame::access;
 use crate::records::indexes::BY_CHANGE;
 use crate::records::short_hash;

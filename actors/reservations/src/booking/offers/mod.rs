@@ -27,7 +27,7 @@ pub(crate) fn get_offers(
     caller: &Principal,
     request: &GetOffers,
 ) -> Result<Offers, Refusal> {
-    let found = request.change_of.map(|id| super::queries::visible(view, caller, id)).transpose()?;
+    let found = request.change_of.map(|id| super::visible::visible(view, caller, id)).transpose()?;
     if found.as_ref().is_some_and(|found| found.hotel != request.hotel) {
         return Err(Refusal::NoSuchReservation);
     }

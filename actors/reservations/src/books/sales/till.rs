@@ -68,7 +68,12 @@ fn reverse(turn: &mut Turn<'_>, request: &ReverseSale) -> Result<Sale, Refusal> 
     let (at, today) = now(turn, &hotel, &books);
     let date = today.max(sale.date);
     let by = turn.caller().effective_subject().to_owned();
-    sale.reversal = Some(SaleReversal { at, date, by, reason: request.reason.trim().to_owned() });
+    sale.reversal = Some(SaleReversal {
+        at,
+        date,
+        by,
+        reason: request.reason.trim_matches(domain::text::is_space).to_owned(),
+    });
     let reversed = Dated::from([(date, figures(&sale, Subject::SaleReversal))]);
     books.store_sale(turn, &sale, reversed, Entering::Posted);
     publish(turn, EventType::SaleReversed, books.series, &sale, (at, date));

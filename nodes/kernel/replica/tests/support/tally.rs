@@ -18,6 +18,8 @@ pub enum Put {
     Key(u32),
     /// Counts 0, and panics.
     Panic,
+    /// Counts a number, after a recent sign-in.
+    Sensitive(u64),
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -50,8 +52,12 @@ impl Contract for TallyContract {
             Get::Nearby => ReadConsistency::BoundedStaleness,
         }
     }
-    fn command_access(_: &Put) -> Access {
-        Access::scopes(&["tally:write"])
+    fn command_access(put: &Put) -> Access {
+        let access = Access::scopes(&["tally:write"]);
+        if matches!(put, Put::Sensitive(_)) { access.sensitive() } else { access }
+    }
+    fn has_preview(put: &Put) -> bool {
+        matches!(put, Put::One(_) | Put::Sensitive(_))
     }
     fn query_access(_: &Get) -> Access {
         Access::ANYONE
@@ -81,7 +87,7 @@ impl Service for Tally {
 
     fn apply(&self, turn: &mut Turn<'_, Self>, put: Put) -> Result<u64, Never> {
         match put {
-            Put::One(number) => {
+            Put::One(number) | Put::Sensitive(number) => {
                 let count = turn.get(&COUNTS, &number).unwrap_or_default() + 1;
                 turn.put(&COUNTS, &number, &count);
                 turn.note(());
