@@ -267,7 +267,7 @@ fn rows_timers_effects_messages_and_files_are_guarded() {
         ("users::state::AccountRecord", "of users"),
         ("users::state::PasskeyRecord", "of users"),
         ("users::service::Effect", "effects of users"),
-        ("reservations::state::Timer", "timers of reservations"),
+        ("reservations::records::timer::Timer", "timers of reservations"),
         ("payments::Effect", "effects of payments"),
         ("contracts::events::event_type::EventType", "commands of events"),
         ("directory::contract::Command", "commands of directory"),

@@ -87,7 +87,11 @@ fn document(turn: &Turn<'_>, reservation: &Reservation, id: InvoiceId) -> Option
     let invoice = turn.get(&INVOICES, &id)?;
     let payer = match invoice.content.subject {
         InvoiceSubject::Company(company) => Payer::Company(company),
-        InvoiceSubject::Reservation(_) => crate::invoices::status(invoice, reservation).payer,
+        InvoiceSubject::Reservation(_) => {
+            let mut invoices = reservation.billing.invoices.iter();
+            let invoiced = invoices.find(|invoiced| invoiced.documents().any(|document| document.id == id));
+            invoiced.map(|invoiced| reservation.payer_of_invoice(invoiced)).unwrap_or_default()
+        }
     };
     Some((number, payer))
 }

@@ -68,7 +68,7 @@ async fn act(
     wanted: Option<DeskAction>,
 ) -> Result<Response, PageError> {
     let Pressed { stay, back, action, fee } = Form::<Pressed>::of_button(&context, fields)?;
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, fields).await?;
     let Opened { desk, reservation: found } = &opened;
     let booking = opened.href();
     let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();

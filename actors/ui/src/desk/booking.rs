@@ -303,6 +303,14 @@ impl Opened {
         Self::read(context, &hotel, &reservation).await
     }
 
+    /// As [`Self::of`], for a posted form, with a [keyed](PageContext::keyed) call.
+    pub async fn for_form(context: &mut PageContext, fields: &Fields) -> Result<Self, PageError> {
+        context.check_form(fields)?;
+        let mut opened = Self::of(context).await?;
+        opened.desk.call = context.keyed(&opened.desk.call, fields);
+        Ok(opened)
+    }
+
     async fn read(context: &mut PageContext, hotel: &str, reservation: &str) -> Result<Self, PageError> {
         let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
         let reservation = reservation.parse().map_err(|_| PageError::NotFound)?;

@@ -33,6 +33,7 @@ pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<R
     if !may_create(&context, &call).await {
         return Err(PageError::NotFound);
     }
+    let call = context.keyed(&call, &fields);
     let editor =
         Editor { context: &context, call: &call, fields: &fields, stored: None, input: HotelInput::blank() };
     match location::create(editor).await? {

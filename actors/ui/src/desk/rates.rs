@@ -123,6 +123,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let from = from.unwrap_or(desk.today);
     let on_sale: Vec<_> = desk.hotel.room_types.iter().filter(|room| room.active).collect();
     let room = on_sale.iter().find(|one| Some(one.id) == room).or(on_sale.first()).copied();
+    let keyed = context.keyed(&desk.call, &fields);
     let (mut form, mut edit) = edit::read(&context, &desk, (from, room), fields)?;
     // Read before the calendars, so that the turn refuses the edits if anything is saved after the checks below.
     let mut expect = None;
@@ -150,8 +151,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let expect = if is_outdated { Some(0) } else { expect };
         let allows_zero_price = form.value.allow_zero_price;
         let request = SetCalendar { expect, allows_zero_price, ..SetCalendar::new(hotel, edits) };
-        match client.call(&form.keyed_by_values(&context, &desk.call), request).await {
-            Ok(_) | Err(group::Failure::KeyReused) => {
+        match client.call(&keyed, request).await {
+            Ok(_) => {
                 let rates = desk.href(&format!("/rates?from={from}"));
                 return Ok(context.redirect_with(&rates, "", text!(locale, "desk-calendar-updated")));
             }

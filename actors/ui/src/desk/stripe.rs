@@ -70,7 +70,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let desk = Desk::of(&mut context, scope::BANK_DETAILS_WRITE).await?;
-    let removed = context.client().call(&desk.call, RemoveBankAccount { hotel: desk.hotel.id }).await;
+    let removed = context
+        .client()
+        .call(&context.keyed(&desk.call, &fields), RemoveBankAccount { hotel: desk.hotel.id })
+        .await;
     let done = text!(context.locale, "desk-stripe-removed");
     outcome::redirect(&mut context, removed.map(|()| done), &desk.href("/stripe"))
 }

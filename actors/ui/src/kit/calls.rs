@@ -1,13 +1,24 @@
 //! Calls to services whose refusals a page expects. Any other failure ends the page.
 
-use group::{Call, Failure};
+use group::{Call, Failure, KeyedRequest};
 use protocol::{Contract, Variant};
 
-use super::{PageContext, PageError};
+use super::{Fields, PageContext, PageError};
 
 type Refusal<C> = <C as Contract>::Refusal;
 
 impl PageContext {
+    /// The call for a posted form, whose commands get their first replies when the same fields are posted again. They may then differ,
+    /// because they were worked out from stored values. So none may contain a new secret that the page shows: it would not be the stored one.
+    pub fn keyed(&self, call: &Call, fields: &Fields) -> Call {
+        if fields.get("once").is_empty() {
+            return call.clone();
+        }
+        let digest = protocol::codec::hash128(&[&protocol::codec::encode(&fields.0)]);
+        let call = call.with_key(self.path(), &self.session.form_subject(), &digest.to_string());
+        Call { keyed: Some(KeyedRequest::new(digest as u64)), ..call }
+    }
+
     /// The reply or the refusal.
     pub async fn attempt<M: Variant>(
         &self,

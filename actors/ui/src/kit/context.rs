@@ -295,6 +295,7 @@ impl PageContext {
             here: path.split('/').nth(1).unwrap_or_default(),
             posted: !self.is_link,
             csrf,
+            once: if csrf.is_empty() { String::new() } else { token::random_secret("once_") },
             flash,
             signed_in: self.session.user.is_some(),
             operates: self.session.user.as_ref().is_some_and(|user| user.operates),

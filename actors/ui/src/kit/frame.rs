@@ -18,6 +18,8 @@ pub(crate) struct PageFrame<'a> {
     /// The page answers a form.
     pub posted: bool,
     pub csrf: &'a str,
+    /// Tells the forms of this page from those of others: see [`PageContext::keyed`](super::PageContext::keyed).
+    pub once: String,
     pub flash: Option<Flash>,
     pub signed_in: bool,
     /// The user may open `/operate`.

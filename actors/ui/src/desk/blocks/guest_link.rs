@@ -24,12 +24,13 @@ pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Re
     let LinkButton { action } = Form::of_button(&context, &fields)?;
     let (desk, Block { hotel, id: block, version, details, .. }) = super::open(&mut context).await?;
     let locale = context.locale;
+    let call = context.keyed(&desk.call, &fields);
     let changed = if action == LinkAction::Replace {
-        context.client().call(&desk.call, ReplaceBlockLink { hotel, block, expect: None }).await
+        context.client().call(&call, ReplaceBlockLink { hotel, block, expect: None }).await
     } else {
         let details = BlockDetails { is_link_closed: action == LinkAction::Close, ..details };
         let put = PutBlock { hotel, block: Some(block), expect: Some(version), details, new_company: None };
-        context.client().call(&desk.call, put).await
+        context.client().call(&call, put).await
     };
     let done = match action {
         LinkAction::Replace => text!(locale, "desk-block-link-replaced"),

@@ -91,8 +91,7 @@ pub(in crate::desk) async fn send_mail(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, &fields).await?;
     let command = SendLink { reservation: opened.reservation.id, expect: None };
     let sent = context.client().call(&opened.desk.call, command).await;
     let text = |sent: Reservation| {

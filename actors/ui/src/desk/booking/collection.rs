@@ -43,8 +43,7 @@ pub(super) struct TermsView {
     /// The amount of a charge that has failed.
     overdue: Option<String>,
     fees: Option<String>,
-    /// The idempotency key of the forms.
-    once: String,
+
     version: u32,
 }
 
@@ -161,7 +160,7 @@ pub(super) async fn view(
         can_link: is_idle && is_owed && has_email && context.site.dependencies.bank.mode != BankMode::None,
         overdue: (has_card && reservation.payment_request().is_some() && overdue > 0).then(|| price(overdue)),
         fees: (fees > 0).then(|| price(fees)),
-        once: token::random_secret("once_"),
+
         version: reservation.version,
     })
 }
@@ -182,7 +181,7 @@ pub(in crate::desk) async fn send_link(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, &fields).await?;
     let Some(link) = Form::<PaymentLinkCreate>::new(&context).submitted(&context, &fields)? else {
         return Ok(context.redirect_with(
             &opened.href(),
@@ -241,8 +240,7 @@ pub(in crate::desk) async fn charge_again(
 
 #[handler]
 pub(in crate::desk) async fn waive(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, &fields).await?;
     let request = WaiveFees { reservation: opened.reservation.id, expect: None };
     let waived = context.client().call(&opened.desk.call, request).await;
     let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
@@ -266,7 +264,7 @@ pub(in crate::desk) async fn change_deadline(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, &fields).await?;
     let mut form = Form::<DeadlineChange>::new(&context);
     let Some(DeadlineChange { until, confirm, deposit }) = form.submitted(&context, &fields)? else {
         return Ok(context.redirect_with(

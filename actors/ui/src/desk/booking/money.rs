@@ -4,6 +4,7 @@ use contracts::payments::{Dispute, HotelMethod, Payment, PaymentStatus, Refund, 
 use contracts::reservations::{FolioItem, Payer, RecordPayment, Reservation};
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{Date, InvoiceId, Money};
+use group::{Call, Failure};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -237,7 +238,7 @@ pub(in crate::desk) async fn take_payment(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
+    let opened = Opened::for_form(&mut context, &fields).await?;
     let tab = Tab::of(&context)?;
     let mut form = Form::<NewPayment>::new(&context);
     if let Some(new) = form.submitted(&context, &fields)?
@@ -258,7 +259,8 @@ async fn record(
 ) -> Result<Option<String>, PageError> {
     let locale = context.locale;
     let client = context.client();
-    let call = form.keyed(context, &desk.call);
+    // Other values under the form's key are refused: after Back, they would be a second payment and not a correction.
+    let call = Call { keyed: desk.call.keyed.clone(), ..form.keyed(context, &desk.call) };
     let reservation = found.id;
     let method = desk.hotel.method(&method).ok_or(PageError::BadRequest)?;
     let owed = owed_by(found, payer);
@@ -280,27 +282,33 @@ async fn record(
         return Ok(None);
     }
     let beyond = if amount == in_cash(owed) { 0 } else { amount - owed };
-    if beyond > excess {
-        form.fill("/excess", beyond.to_string());
-        return Ok(None);
-    }
+    // The excess may be this form's own first post, which only its key tells. So the command is sent, with an amount that is refused.
+    let must_ask = beyond > excess;
+    let amount = Some(if must_ask { Money::new(0, found.currency) } else { paid });
     // The booker can pay for the other guests too.
-    let amount = Some(paid);
     let payer = Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some());
     let mode = context.site.dependencies.bank.mode;
     let request = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
     let payment = match pay_at_hotel(client, &call, request).await {
         Ok(payment) => payment,
+        Err(StartFailure::Payments(Failure::Refused(_))) if must_ask => {
+            form.fill("/excess", beyond.to_string());
+            return Ok(None);
+        }
         Err(StartFailure::Reservations(failure)) => return form.outcome(Err(failure)),
         Err(StartFailure::Payments(failure)) => return form.outcome(Err(failure)),
     };
-    Ok(match card::outcome(context, &desk.call, payment).await.map(|payment| payment.status) {
-        Some(PaymentStatus::Failed) => {
+    Ok(match card::outcome(context, &desk.call, payment).await {
+        Some(payment) if payment.status == PaymentStatus::Failed => {
             form.reject("/amount", text!(locale, "desk-payment-not-recorded"));
             None
         }
         None => Some(text!(locale, "desk-slow-answer")),
-        Some(_) => Some(text!(locale, "desk-payment-recorded", amount = format::money(locale, paid))),
+        Some(payment) => Some(text!(
+            locale,
+            "desk-payment-recorded",
+            amount = format::money(locale, payment.amount.unwrap_or(paid))
+        )),
     })
 }
 

@@ -223,7 +223,11 @@ async fn resolve(
     else {
         return Ok(None);
     };
-    if context.attempt(&desk.call, ResolveMessage { hotel, message, resolution }).await?.is_err() {
+    if context
+        .attempt(&form.keyed(context, &desk.call), ResolveMessage { hotel, message, resolution })
+        .await?
+        .is_err()
+    {
         return Ok(OUTDATED);
     }
     let call = Call { deadline: tokio::time::Instant::now() + RESULT_WAIT, ..desk.call.clone() };

@@ -224,16 +224,6 @@ impl FormState {
         call.clone().with_key(context.path(), &context.session.form_subject(), &self.once)
     }
 
-    /// As [`Self::keyed`], for a command that is worked out from stored values, and so differs when the form is posted again.
-    /// [`Failure::KeyReused`] then means that this form was saved, with these values.
-    pub fn keyed_by_values(&self, context: &PageContext, call: &Call) -> Call {
-        if self.once.is_empty() {
-            return call.clone();
-        }
-        let key = format!("{}{}", self.once, self.shown.draft);
-        call.with_key(context.path(), &context.session.form_subject(), &key)
-    }
-
     /// The reply of a call or a use case; `None` after a refusal, which the form then shows.
     ///
     /// # Errors

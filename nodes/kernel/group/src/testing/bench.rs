@@ -166,7 +166,7 @@ impl<S: Service> Bench<S> {
     ) -> Result<M::Reply, Refusal<S>> {
         assert!(request.access().allows(caller), "{caller:?} may not send {request:?}");
         let stamp = self.stamp();
-        self.clock.lock().expect("one thread").entries -= 1;
+
         match self.engine.preview(caller, stamp, request.into()).unwrap_or_else(|halt| panic!("{halt}")) {
             Ok(preview) => {
                 Ok(M::reply(ReplyMessage::Reply(preview.reply)).expect("the reply of the request"))
