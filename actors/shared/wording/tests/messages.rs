@@ -76,7 +76,9 @@ fn refusals_give_the_variables_of_their_messages() {
     let code = product();
     // A variant that takes over an inner refusal adds its own variables to it.
     let attributes = code.split("#[refusal(").skip(1).map(|rest| rest.split(")]").next().unwrap());
-    let outer = attributes.filter(|attribute| !attribute.contains('"')).filter_map(|one| one.split_once(','));
+    let outer = attributes
+        .filter_map(|one| one.split_once(','))
+        .filter(|(first, _)| !first.contains('"') && !first.starts_with("if "));
     let outer: String = outer.map(|(_, arguments)| arguments).collect();
     for (name, arguments) in declared(&code) {
         let arguments = format!("{arguments}{outer}");

@@ -7,7 +7,6 @@ use contracts::reservations::{
     StayChange,
 };
 use domain::input::Amount;
-use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -137,27 +136,41 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let mut form = Form::<NewPrice>::new(&context);
     let is_submitted = form.submitted(&context, &fields)?.is_some();
     let typed = Form::<NewPrice>::new(&context).read(&fields).filter(|_| context.is_posted());
+    let version = format!("{}.", reservation.version);
+    let done = |context: &mut PageContext| {
+        context.redirect_with(&link.booking, "", text!(locale, "desk-price-change-done"))
+    };
     let mut change = None;
     let mut refused = None;
     if let Some(price) = typed.and_then(|typed| agreed(Some(typed.agreed_price), typed.agreed_per)) {
         let preview = PreviewPrice { reservation: reservation.id, stay, quote: None, price };
         match context.attempt(&desk.call, preview).await? {
             Ok(found) => change = Some(found),
+            // The form has shown a change, which has been made: it is posted again.
+            Err(Refusal::NothingChanges)
+                if is_submitted
+                    && !form.value.shown.is_empty()
+                    && !form.value.shown.starts_with(&version) =>
+            {
+                return Ok(done(&mut context));
+            }
             Err(refusal) => refused = Some(obstacle(&context, &refusal)),
         }
     }
-    let key = |change: &StayChange| format!("{}.{}", reservation.version, change.quote.total);
-    if let Some(change) = change.as_ref().filter(|_| is_submitted) {
-        // An outdated form is sent too, with a version that has passed: only its key tells whether the change was its own.
-        let is_outdated = key(change) != form.value.shown;
-        let expect = Some(if is_outdated { 0 } else { reservation.version });
-        let command = ChangeStay { expect, ..ChangeStay::new(reservation.id, change.quote.clone()) };
-        let result = context.client().call(&context.keyed(&desk.call, &fields), command).await;
-        if is_outdated && matches!(result, Err(Failure::Refused(_))) {
-            form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers"));
-        } else if outcome(&context, &mut form, result)?.is_some() {
-            return Ok(context.redirect_with(&link.booking, "", text!(locale, "desk-price-change-done")));
+    let key = |change: &StayChange| format!("{version}{}", change.quote.total);
+    match change.as_ref().filter(|_| is_submitted) {
+        Some(change) if key(change) == form.value.shown => {
+            let command = ChangeStay {
+                expect: Some(reservation.version),
+                ..ChangeStay::new(reservation.id, change.quote.clone())
+            };
+            let result = context.client().call(&desk.call, command).await;
+            if outcome(&context, &mut form, result)?.is_some() {
+                return Ok(done(&mut context));
+            }
         }
+        Some(_) => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
+        None => {}
     }
     let booked = reservation.as_quote();
     let (rooms, prices): (String, Vec<i64>) = match own {
