@@ -38,7 +38,7 @@ jobs:
       - run: git config --global --add safe.directory "$PWD"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
       - run: apt-get update && apt-get install --yes --no-install-recommends buildah python3-venv
       - name: This version is complete, and the tests have its data
         run: nodes/deploy/release check && test -d "tests/released/${GITHUB_REF_NAME#v}"

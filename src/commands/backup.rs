@@ -20,7 +20,7 @@ use super::process::Incomplete;
 use super::{check, output};
 
 /// Timeout of the download, which may be large and slow.
-const TIMEOUT: Duration = Duration::from_secs(24 * 60 * 60);
+const TIMEOUT: Duration = Duration::from_hours(24);
 
 /// Commands for backups.
 #[derive(Debug, Subcommand)]

@@ -63,16 +63,9 @@ pub fn print_table(head: &[&str], rows: Vec<Vec<String>>) -> anyhow::Result<()> 
 /// Formats a table. On a terminal that is too narrow, long texts are wrapped, and the last columns are left out.
 pub fn table(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
     let mut table = comfy_table::Table::new();
-    table.load_preset(comfy_table::presets::UTF8_HORIZONTAL_ONLY);
     // One line for each row, without separators.
-    for between in [
-        comfy_table::TableComponent::HorizontalLines,
-        comfy_table::TableComponent::MiddleIntersections,
-        comfy_table::TableComponent::LeftBorderIntersections,
-        comfy_table::TableComponent::RightBorderIntersections,
-    ] {
-        table.remove_style(between);
-    }
+    table
+        .load_style(comfy_table::presets::UTF8_HORIZONTAL_ONLY.row_separator(comfy_table::LineStyle::none()));
     let mut shown = head;
     let mut left_out = &head[..0];
     let terminal = Term::stdout();

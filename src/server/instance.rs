@@ -27,7 +27,7 @@ use crate::security_log::SecurityLog;
 /// The deadline of a call to the bank or to `payments`.
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest pause between two reads of the epoch by the node that leads `payments/0`: 2,976 reads in a month.
-const PROBE_EVERY_MAX: Duration = Duration::from_secs(15 * 60);
+const PROBE_EVERY_MAX: Duration = Duration::from_mins(15);
 /// The same for any node whose reads keep failing.
 const RETRY_MAX: Duration = Duration::from_secs(30);
 /// The longest pause between two checks, most of which do not read the bank.

@@ -92,7 +92,5 @@ fn list(
 
 fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
     role_at(caller, hotel).ok_or(Refusal::NotYourHotel)?;
-    staff_may(caller, hotel, scope)
-        .then_some(())
-        .ok_or_else(|| Refusal::MissingScope { scope: scope.to_owned() })
+    staff_may(caller, hotel, scope).ok_or_else(|| Refusal::MissingScope { scope: scope.to_owned() })
 }

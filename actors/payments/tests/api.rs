@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use crate::accounts::{at_account, enter, other_hotel};
 use crate::common::*;
 use domain::ReservationId;
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use payments::WebhookSecret;
 use payments::rest::{ApiSettings, api};
 use poem::listener::{Acceptor, Listener, TcpListener};

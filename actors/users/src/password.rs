@@ -1,6 +1,6 @@
 //! Password hashing: argon2id with the crate's defaults (19 MiB, 2 passes; RFC 9106, OWASP).
 
-use argon2::password_hash::{PasswordHash, SaltString};
+use argon2::password_hash::phc::PasswordHash;
 use argon2::{Argon2, PasswordHasher, PasswordVerifier};
 
 /// The hash of a password as a PHC string. Takes milliseconds: do not call it on an async thread.
@@ -8,8 +8,7 @@ use argon2::{Argon2, PasswordHasher, PasswordVerifier};
 /// # Panics
 /// Never: salt and parameters are of valid sizes.
 pub fn hash(password: &str, salt: [u8; 16]) -> String {
-    let salt = SaltString::encode_b64(&salt).expect("16 bytes are a valid salt");
-    let hash = Argon2::default().hash_password(password.as_bytes(), &salt);
+    let hash = Argon2::default().hash_password_with_salt(password.as_bytes(), &salt);
     hash.expect("argon2's defaults are valid").to_string()
 }
 

@@ -44,7 +44,7 @@ fn find_subject(
             return Err(Refusal::PartialAccess);
         }
         let account = query::own_account(view, caller)?;
-        return Ok(subject(view, Some(&*account.email).filter(|_| account.verified), Some(user)));
+        return Ok(subject(view, account.verified.then_some(&*account.email), Some(user)));
     }
     // Managers have both scopes, so that only a client's token decides between them.
     let scope = if scope::grants(&caller.scopes, scope::EXPORTS_READ) {

@@ -159,7 +159,7 @@ pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError
     check_content_type(request)?;
     let named = request.content_type().map(media_type).unwrap_or_default();
     let is_known = MERGE_PATCH.iter().any(|known| named.eq_ignore_ascii_case(known));
-    is_known.then_some(()).ok_or(ContentTypeError::NotSupported { content_type: String::new() })
+    is_known.ok_or(ContentTypeError::NotSupported { content_type: String::new() })
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {

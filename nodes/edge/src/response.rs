@@ -229,26 +229,44 @@ macro_rules! file {
 
 file!(
     /// A PDF that browsers display.
-    Pdf, "application/pdf", "application/pdf", "inline",
+    Pdf,
+    "application/pdf",
+    "application/pdf",
+    "inline",
     MetaSchema { description: Some("The PDF."), ..MetaSchema::new_with_format("string", "binary") }
 );
 file!(
     /// A calendar file (iCalendar) that browsers save.
-    Calendar, "text/calendar", "text/calendar; charset=utf-8", "attachment",
+    Calendar,
+    "text/calendar",
+    "text/calendar; charset=utf-8",
+    "attachment",
     MetaSchema { description: Some("The calendar file (iCalendar, RFC 5545)."), ..MetaSchema::new("string") }
 );
 file!(
     /// An XML file that browsers save.
-    Xml, "application/xml", "application/xml; charset=utf-8", "attachment",
+    Xml,
+    "application/xml",
+    "application/xml; charset=utf-8",
+    "attachment",
     MetaSchema { description: Some("The XML file."), ..MetaSchema::new("string") }
 );
 file!(
     /// A file with a JSON object on each line.
-    JsonLines, "application/x-ndjson", "application/x-ndjson", "attachment",
-    MetaSchema { description: Some("The file, with a JSON object on each line."), ..MetaSchema::new("string") }
+    JsonLines,
+    "application/x-ndjson",
+    "application/x-ndjson",
+    "attachment",
+    MetaSchema {
+        description: Some("The file, with a JSON object on each line."),
+        ..MetaSchema::new("string")
+    }
 );
 file!(
     /// A table (RFC 4180) that browsers save.
-    Csv, "text/csv", "text/csv; charset=utf-8", "attachment",
+    Csv,
+    "text/csv",
+    "text/csv; charset=utf-8",
+    "attachment",
     MetaSchema { description: Some("The table (CSV, RFC 4180)."), ..MetaSchema::new("string") }
 );

@@ -14,7 +14,7 @@ use super::oauth::{self, SendError};
 /// Maximum interval between two polls while the server is unavailable.
 const BACKOFF_MAX: Duration = Duration::from_secs(20);
 /// Maximum time to wait for the user's decision, even if the code is valid for longer.
-const EXPIRES_IN_MAX: Duration = Duration::from_secs(60 * 60);
+const EXPIRES_IN_MAX: Duration = Duration::from_hours(1);
 
 /// The codes of a sign-in that awaits the user's decision.
 #[derive(Debug, Clone)]

@@ -16,7 +16,7 @@ use admin_client::{Page, RetryingClient};
 /// In a pipe, the progress of a phase is printed again after this time.
 const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 /// A wait ends when no move has changed for this long. The moves continue.
-const STALLED_MAX: Duration = Duration::from_secs(10 * 60);
+const STALLED_MAX: Duration = Duration::from_mins(10);
 /// The same for a node that is not empty although no move is in progress.
 const STUCK_MAX: Duration = Duration::from_secs(60);
 /// The length of a progress bar, in steps.

@@ -21,7 +21,7 @@ pub const RESTORED_HINT: &str = "updates of portals, backups, emails and payment
 /// Timeout of the request: longer than every timeout of the node.
 const TIMEOUT: Duration = Duration::from_secs(180);
 /// Timeout of a restore, because an archive may be large.
-const RESTORE_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
+const RESTORE_TIMEOUT: Duration = Duration::from_hours(6);
 
 /// Initialise a new cluster. Run this once, on one node, after starting the nodes. The number of shards changes only with a
 /// restore.

@@ -14,7 +14,7 @@ pub(super) const MISMATCH: &str = "it does not match its checksum";
 /// Objects that are read at the same time.
 const READS: usize = 4;
 /// Bytes can change without a new entity tag.
-const READ_EVERY: Duration = Duration::from_secs(24 * 3600);
+const READ_EVERY: Duration = Duration::from_hours(24);
 
 /// The result of reading an object.
 #[derive(Debug, Clone)]

@@ -28,7 +28,7 @@ impl Recorder for RowCounter {
             return Counter::noop();
         }
         let tree = key.labels().map(metrics::Label::value).collect::<Vec<_>>().join("/");
-        Counter::from_arc(Arc::clone(self.0.lock().unwrap().entry(tree).or_default()))
+        Counter::from_arc(Arc::<AtomicU64>::clone(self.0.lock().unwrap().entry(tree).or_default()))
     }
 
     fn register_gauge(&self, _: &Key, _: &Metadata<'_>) -> Gauge {

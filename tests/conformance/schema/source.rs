@@ -159,7 +159,7 @@ impl Source {
                 }
                 let has_contract =
                     |item: &ImplItem| matches!(item, ImplItem::Type(of) if of.ident == "Contract");
-                let implemented = one.trait_.as_ref().map(|(_, name, _)| last(name));
+                let implemented = one.trait_.as_ref().map(|(name, _)| last(name));
                 if implemented.as_deref() == Some("Service") && one.items.iter().any(has_contract) {
                     module.services.push(one);
                 }

@@ -55,7 +55,7 @@ impl Types<'_> {
         let parameters: Vec<_> = generics.type_params().map(|one| one.ident.to_string()).collect();
         let scope = Scope { module, parameters: &parameters, around: path };
         let defaults = generics.type_params().skip(given.len()).map_while(|one| one.default.as_ref());
-        given.extend(defaults.map(|default| self.within(scope, default)).collect::<Vec<_>>());
+        given.extend(defaults.map(|(_, default)| self.within(scope, default)).collect::<Vec<_>>());
         if let Item::Type(alias) = item {
             return self.within(scope, &alias.ty).given(&given);
         }

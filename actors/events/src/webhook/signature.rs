@@ -5,7 +5,7 @@
 
 use contracts::events::Endpoint;
 use domain::EndpointId;
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use protocol::Timestamp;
 use sha2::Sha256;
 use token::ClusterKey;

@@ -215,7 +215,7 @@ fn save(turn: &mut Turn<'_>, id: &BankAccountId, mut account: Account) {
 }
 
 fn require_right(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
-    staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE).then_some(()).ok_or(Refusal::NotYourHotel)
+    staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE).ok_or(Refusal::NotYourHotel)
 }
 
 fn audit(turn: &mut Turn<'_>, hotel: HotelId) {

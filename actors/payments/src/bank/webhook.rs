@@ -4,7 +4,7 @@
 //! Source: <https://docs.stripe.com/webhooks/signature>.
 
 use contracts::payments::BankEvent;
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use protocol::Timestamp;
 use serde::Deserialize;
 use sha2::Sha256;

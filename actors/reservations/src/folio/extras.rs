@@ -40,7 +40,7 @@ impl Posting {
         let amount = booked.total(reservation.currency);
         let tax = booked.tax(reservation.currency);
         let line = FolioLine { stay, ..self.line(item, amount, tax.into_iter().collect()) };
-        post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
+        post(&mut reservation.folio, (amount != 0).then_some(line));
     }
 
     /// The lines for the extras as they were booked.

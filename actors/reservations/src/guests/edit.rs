@@ -72,20 +72,16 @@ pub(crate) fn find_expected(
 /// Validates the text of a note on a guest or a reservation.
 pub(crate) fn check_note(text: &str) -> Result<(), Refusal> {
     let is_valid = !is_blank(text) && text.chars().count() <= NOTE_CHARS_MAX;
-    is_valid.then_some(()).ok_or(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }))
+    is_valid.ok_or(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }))
 }
 
 pub(crate) fn check_note_count(count: usize) -> Result<(), Refusal> {
-    (count <= NOTES_MAX)
-        .then_some(())
-        .ok_or(Refusal::Invalid(InvalidField::TooManyNotes { max: NOTES_MAX as u32 }))
+    (count <= NOTES_MAX).ok_or(Refusal::Invalid(InvalidField::TooManyNotes { max: NOTES_MAX as u32 }))
 }
 
 fn check_name(details: &ContactDetails) -> Result<(), Refusal> {
     let is_valid = !is_blank(&details.name) && details.name.chars().count() <= NAME_CHARS_MAX;
-    is_valid
-        .then_some(())
-        .ok_or(Refusal::Invalid(InvalidField::GuestName { chars_max: NAME_CHARS_MAX as u32 }))
+    is_valid.ok_or(Refusal::Invalid(InvalidField::GuestName { chars_max: NAME_CHARS_MAX as u32 }))
 }
 
 fn save(turn: &mut Turn<'_>, record: GuestRecord) -> GuestRecord {

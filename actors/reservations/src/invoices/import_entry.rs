@@ -126,5 +126,5 @@ fn take_charges(
 }
 
 fn require(is_valid: bool) -> Result<(), InvalidField> {
-    is_valid.then_some(()).ok_or(RecordChanged)
+    is_valid.ok_or(RecordChanged)
 }

@@ -224,5 +224,5 @@ impl Importer {
 }
 
 pub(super) fn require(is_valid: bool, why: InvalidField) -> Result<(), InvalidField> {
-    is_valid.then_some(()).ok_or(why)
+    is_valid.ok_or(why)
 }

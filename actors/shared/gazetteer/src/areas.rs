@@ -161,6 +161,6 @@ impl Areas {
 /// The cities of a line of `areas.tsv`, in its order.
 pub(crate) fn members(line: usize) -> impl Iterator<Item = Rank> {
     let bytes = &MEMBERS[line * MEMBER_BYTES..(line + 1) * MEMBER_BYTES];
-    let ranks = bytes.chunks_exact(2).map(|bytes| u16::from_le_bytes([bytes[0], bytes[1]]));
+    let ranks = bytes.as_chunks().0.iter().copied().map(u16::from_le_bytes);
     ranks.filter(|rank| *rank != u16::MAX).map(Rank)
 }

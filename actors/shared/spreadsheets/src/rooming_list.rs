@@ -152,7 +152,7 @@ impl RoomingList<'_> {
     fn read(&self, deadline: &Deadline) -> (Vec<(u64, RoomingLine)>, Vec<LineError>) {
         let first = self.text.lines().find(|line| !line.is_empty()).unwrap_or_default();
         let count = |delimiter: &u8| first.bytes().filter(|byte| byte == delimiter).count();
-        let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
+        let delimiter = b"\t;,".iter().copied().max_by_key(count).unwrap_or(b',');
         let mut rows: Vec<_> = match records(self.text, delimiter, self.locale, deadline).collect() {
             Ok(rows) => rows,
             Err(error) => return (Vec::new(), vec![error]),

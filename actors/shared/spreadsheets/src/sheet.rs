@@ -175,7 +175,7 @@ pub(crate) struct Top {
 
 impl Top {
     pub fn of(text: &str, deadline: &Deadline) -> Self {
-        let readings = [b'|', b'\t', b';', b','].map(|delimiter| Self::with(text, delimiter, deadline));
+        let readings = b"|\t;,".map(|delimiter| Self::with(text, delimiter, deadline));
         readings.into_iter().max_by_key(|top| (top.known, top.values)).unwrap_or_default()
     }
 

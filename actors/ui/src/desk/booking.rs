@@ -229,7 +229,7 @@ fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) 
     let invoice = details.invoice.as_ref().map(invoice_text);
     let invoice = invoice.map(|invoice| text!(locale, "desk-invoice-recipient", invoice_text = invoice));
     Details {
-        stay: Some(stay.without_paid_taxes(reservation)).filter(|_| !reservation.terms.is_day_use),
+        stay: (!reservation.terms.is_day_use).then(|| stay.without_paid_taxes(reservation)),
         has_terms: matches!(reservation.status(), Status::Held | Status::Confirmed),
         lines: [arrival, invoice, language, Some(booked(locale, reservation))]
             .into_iter()

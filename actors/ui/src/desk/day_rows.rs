@@ -268,7 +268,7 @@ impl Lists<'_> {
         let today = self.desk.today;
         let occupant = &stay.occupant;
         let href = self.href(stay);
-        let number = Some(occupant.stay).filter(|_| stay.booking.stays > 1);
+        let number = (stay.booking.stays > 1).then_some(occupant.stay);
         let who = match occupant.room_number.as_deref().filter(|_| number.is_some()) {
             Some(door) => text!(locale, "desk-room-number", number = door),
             None => occupant.guest_name.clone(),

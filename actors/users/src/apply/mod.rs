@@ -65,7 +65,7 @@ fn notify(turn: &mut Turn<'_>, user: UserId, email: &str, notice: Notice) {
     let by_address = || turn.get(&ACCOUNTS, &turn.get(&ADDRESSES, &address_key(email))?);
     let language = turn.get(&ACCOUNTS, &user).or_else(by_address).map(|account| account.language);
     // These two belong to their address: the first must outlast the account, and the second needs none.
-    let account = Some(user).filter(|_| !matches!(notice, Notice::AccountClosed | Notice::Invited { .. }));
+    let account = (!matches!(notice, Notice::AccountClosed | Notice::Invited { .. })).then_some(user);
     turn.effect(
         user.0,
         &Effect::MailNotice {

@@ -167,7 +167,7 @@ impl BoundServer {
             let requests = self.requests;
             let metrics = self.metrics.clone();
             let housekeeping = tokio::spawn(async move {
-                for round in 1u32.. {
+                for round in 1..=u32::MAX {
                     tokio::time::sleep(UPKEEP_INTERVAL).await;
                     metrics.run_upkeep();
                     if round % FORGET_IDLE_EVERY == 0 {

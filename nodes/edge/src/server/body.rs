@@ -34,7 +34,7 @@ impl Budget {
     /// Takes `bytes` if `spared` are left afterwards.
     fn take(&self, bytes: usize, spared: usize) -> bool {
         let add = |used: usize| Some(used + bytes).filter(|used| used + spared <= self.bytes);
-        self.used.fetch_update(Ordering::Relaxed, Ordering::Relaxed, add).is_ok()
+        self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, add).is_ok()
     }
 }
 

@@ -30,7 +30,7 @@ pub const AUTHORITY_DAYS: u64 = 10 * 365;
 /// Maximum number of addresses in a certificate.
 pub const ADDRESSES_MAX: usize = 16;
 
-const DAY: Duration = Duration::from_secs(24 * 60 * 60);
+const DAY: Duration = Duration::from_hours(24);
 
 /// Why a certificate was not created or read.
 #[derive(Debug, thiserror::Error)]

@@ -132,7 +132,7 @@ async fn receive(
         Ok(()) => {
             let session = Session::new(negotiated(&ours, theirs, certificate.as_ref(), false), &inner.limits);
             let result = inner.table.admit(&session);
-            (Some(session).filter(|_| result == HandshakeResult::Accepted), result)
+            ((result == HandshakeResult::Accepted).then_some(session), result)
         }
     };
     if let HandshakeResult::Refused(why) = &result {

@@ -67,7 +67,7 @@ impl Default for Limits {
             log_cut_every_entries: 20_000,
             log_kept_entries: 5_000,
             log_kept_for: Duration::ZERO,
-            check_every: Duration::from_secs(24 * 60 * 60),
+            check_every: Duration::from_hours(24),
             check_period_rows: 100_000,
             stall_max: Duration::from_secs(20),
             heartbeat: Duration::from_millis(consensus::Settings::default().heartbeat_ms),

@@ -5,7 +5,7 @@ use lettre::message::dkim::{
     DkimCanonicalization, DkimCanonicalizationType, DkimConfig, DkimSigningAlgorithm, DkimSigningKey,
 };
 use lettre::message::header::HeaderName;
-use rsa::RsaPrivateKey;
+use rsa::PrivateKey;
 use rsa::pkcs1::{DecodeRsaPrivateKey, EncodeRsaPrivateKey, LineEnding};
 use rsa::pkcs8::{DecodePrivateKey, EncodePublicKey};
 
@@ -28,7 +28,7 @@ impl Dkim {
     /// # Errors
     /// If the system has no random numbers.
     pub fn generate_key() -> Result<String, SettingsError> {
-        let key = RsaPrivateKey::new(&mut rsa::rand_core::OsRng, KEY_BITS).map_err(invalid)?;
+        let key = PrivateKey::new(&mut rand::rngs::SysRng, KEY_BITS).map_err(invalid)?;
         Ok(key.to_pkcs1_pem(LineEnding::LF).map_err(invalid)?.to_string())
     }
 
@@ -37,9 +37,8 @@ impl Dkim {
     /// # Errors
     /// If it is none.
     pub fn new(domain: &str, selector: &str, key: &str) -> Result<Self, SettingsError> {
-        let key = RsaPrivateKey::from_pkcs1_pem(key)
-            .or_else(|_| RsaPrivateKey::from_pkcs8_pem(key))
-            .map_err(invalid)?;
+        let key =
+            PrivateKey::from_pkcs1_pem(key).or_else(|_| PrivateKey::from_pkcs8_pem(key)).map_err(invalid)?;
         let domain = idna::domain_to_ascii(domain).map_err(invalid)?;
         let public = BASE64.encode(key.to_public_key().to_public_key_der().map_err(invalid)?.as_bytes());
         let record = (format!("{selector}._domainkey.{domain}"), format!("v=DKIM1; k=rsa; p={public}"));

@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 /// Mails that fail in a row before the server counts as failing. Fewer may be the fault of their addresses.
 const FAILURES_MIN: u32 = 3;
 /// Failures count for this long. Mails that can still succeed are retried more often.
-const FAILURES_KEPT: Duration = Duration::from_secs(10 * 60);
+const FAILURES_KEPT: Duration = Duration::from_mins(10);
 /// A probe signs in this often while all is well: providers limit sign-ins.
-const SIGN_IN_EVERY: Duration = Duration::from_secs(15 * 60);
+const SIGN_IN_EVERY: Duration = Duration::from_mins(15);
 /// Enhanced status codes (RFC 3463), without their class, that concern only the recipient: a bad address, or a disabled or full mailbox.
 const OF_RECIPIENT: [&str; 5] = [".1.1", ".1.2", ".1.3", ".2.1", ".2.2"];
 

@@ -1,6 +1,6 @@
 //! Reads the mails that were written to files.
 
-use mail_parser::{MessageParser, MimeHeaders};
+use mail_parser::MessageParser;
 
 use crate::message::Attachment;
 
@@ -24,7 +24,7 @@ impl Received {
                 .content_type()
                 .map(|kind| format!("{}/{}", kind.ctype(), kind.subtype().unwrap_or_default()))
                 .unwrap_or_default(),
-            bytes: part.contents().to_vec(),
+            bytes: part.decoded().into_owned(),
         });
         Some(Self {
             to: mail.to().and_then(|to| to.first()?.address()).unwrap_or_default().to_owned(),

@@ -4,6 +4,8 @@ use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
 use language::{Catalogue, Locale};
+use minijinja::syntax::SyntaxConfig;
+use minijinja::value::Serde;
 use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, UndefinedBehavior, Value};
 use serde::{Serialize, Serializer};
 
@@ -16,8 +18,8 @@ use crate::messages;
 /// Maximum number of engine instructions per rendering. A page with a hundred hotels takes about ten thousand.
 const FUEL: u64 = 5_000_000;
 
-pub(crate) const TEXT: AutoEscape = AutoEscape::Custom("text");
-const MARKDOWN: AutoEscape = AutoEscape::Custom("markdown");
+pub(crate) const TEXT: AutoEscape = AutoEscape::Custom(Cow::Borrowed("text"));
+const MARKDOWN: AutoEscape = AutoEscape::Custom(Cow::Borrowed("markdown"));
 
 /// Templates by name, compiled once. The suffix of the name, `.html`, `.svg`, `.txt` or `.md`, selects the escaping.
 /// Templates may extend, include and import one another. Clones share the compiled templates.
@@ -78,7 +80,7 @@ impl Renderer {
     /// Adds a value that all templates can use as `name`, unless their data contains one.
     #[must_use]
     pub fn with_global(mut self, name: &str, value: impl Serialize) -> Self {
-        let value = Value::from_serialize(value);
+        let value = Value::from(Serde(value));
         self.environment.add_global(name.to_owned(), value.clone());
         self.globals.push((name.to_owned(), value));
         self
@@ -130,7 +132,7 @@ pub struct Data(Value);
 impl Data {
     /// Converts data. A value that cannot be converted is an error when it is rendered.
     pub fn new(data: &impl Serialize) -> Self {
-        Self(Value::from_serialize(data))
+        Self(Value::from(Serde(data)))
     }
 }
 
@@ -143,14 +145,18 @@ impl Serialize for Data {
 fn render(environment: &Environment<'_>, name: &str, data: &impl Serialize) -> Result<String, RenderError> {
     let template = environment.get_template(name);
     template
-        .and_then(|template| template.render(data))
+        .and_then(|template| template.render(Serde(data)))
         .map_err(|error| RenderError::from_engine(name, &error))
+}
+
+/// A line that has only a statement leaves nothing in the output.
+pub(crate) fn syntax() -> SyntaxConfig {
+    SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build().expect("the default delimiters")
 }
 
 fn new_environment() -> Environment<'static> {
     let mut environment = Environment::new();
-    environment.set_trim_blocks(true);
-    environment.set_lstrip_blocks(true);
+    environment.set_syntax(syntax());
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
     environment.set_fuel(Some(FUEL));
     // Debug mode records the position of errors. It has no cost if there are none.
@@ -165,16 +171,16 @@ fn new_environment() -> Environment<'static> {
     environment
 }
 
-fn write_value(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value) -> Result<(), Error> {
+fn write_value(out: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     if value.is_none() {
         return Ok(());
     }
     let escaping = state.auto_escape();
-    if value.is_safe() || escaping == AutoEscape::None {
+    if value.is_safe() || *escaping == AutoEscape::None {
         write!(out, "{value}")?;
-    } else if escaping == TEXT {
+    } else if *escaping == TEXT {
         escape::write_text(out, &value.to_string())?;
-    } else if escaping == MARKDOWN {
+    } else if *escaping == MARKDOWN {
         escape::write_markdown(out, &value.to_string())?;
     } else if let Some(text) = value.as_str() {
         write!(out, "{}", HtmlEscape(text))?;

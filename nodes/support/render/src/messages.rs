@@ -12,7 +12,7 @@ pub(crate) fn add(environment: &mut Environment<'_>, messages: &'static Catalogu
     environment.add_function("t", move |state: &State<'_, '_>, key: &str, values: Kwargs| {
         let locale = locale.or_else(|| filters::locale(state)).unwrap_or(Locale::DEFAULT);
         // Values are escaped before they are inserted, so that the marks that isolate them from text in the other direction stay.
-        let is_text = state.auto_escape() == TEXT;
+        let is_text = *state.auto_escape() == TEXT;
         let mut given: Vec<(&str, language::Value<'static>)> = Vec::new();
         for name in values.args() {
             let value: Value = values.get(name)?;

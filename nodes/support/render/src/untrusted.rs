@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use language::Catalogue;
-use minijinja::value::Rest;
+use minijinja::value::{Rest, Serde};
 use minijinja::{
     AutoEscape, Environment, Error, ErrorKind, HtmlEscape, State, UndefinedBehavior, Value, tests,
 };
@@ -93,7 +93,7 @@ pub fn render_untrusted_with(
     let compiled = Compiled::take(format, source, limits, messages)?;
     let mut out = Bounded { bytes: Vec::with_capacity(source.len() * 2), left: limits.output_bytes_max };
     let rendered = compiled.environment.get_template(TEMPLATE);
-    let rendered = rendered.and_then(|template| template.render_captured_to(data, &mut out).map(drop));
+    let rendered = rendered.and_then(|template| template.render_captured_to(Serde(data), &mut out).map(drop));
     let rendered = rendered.map_err(|error| RenderError::from_engine("", &error));
     compiled.give_back();
     rendered?;
@@ -147,8 +147,7 @@ pub(crate) fn environment(
     work: &WorkLimit,
 ) -> Environment<'static> {
     let mut environment = Environment::empty();
-    environment.set_trim_blocks(true);
-    environment.set_lstrip_blocks(true);
+    environment.set_syntax(crate::builtin::syntax());
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
     environment.set_fuel(Some(limits.fuel));
     environment.set_recursion_limit(64);

@@ -116,7 +116,7 @@ fn the_daily_comparison_shows_and_corrects_a_change_by_hand() {
         assert_eq!(hotel.connection().differences, []);
         edit_at_beds24(hotel, network);
         // One jump saves the polls of a day.
-        tokio::time::advance(Duration::from_secs(86_400)).await;
+        tokio::time::advance(Duration::from_hours(24)).await;
         wait(90).await;
         hotel.compare_calendars().unwrap();
         let connection = hotel.connection();

@@ -319,7 +319,7 @@ impl Term {
 
 impl StateReader for Term {
     fn barrier(&self) -> BoxFuture<'_, Result<(), Unavailable>> {
-        Box::pin(async { self.leads().then_some(()).ok_or_else(|| Unavailable::new(Why::NoLeader)) })
+        Box::pin(async { self.leads().ok_or_else(|| Unavailable::new(Why::NoLeader)) })
     }
 
     fn read(&self, read: &mut dyn FnMut(&View<'_>)) -> Result<(), Unavailable> {

@@ -163,7 +163,7 @@ fn a_replaced_refresh_token_survives_a_crash() {
         network.control("settings", json!({ "rotation": "atOnce" }));
         // A day later the access token is refreshed, and the daily comparison then reads the properties.
         network.crash_at(|request| request.url.contains("/properties"));
-        tokio::time::advance(Duration::from_secs(86_400)).await;
+        tokio::time::advance(Duration::from_hours(24)).await;
         wait(60).await;
         assert!(network.has_crashed());
         hotel.book("booking", "4001", json!({}));

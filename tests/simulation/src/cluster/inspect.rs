@@ -24,8 +24,8 @@ impl Cluster {
     /// The replicas of each group, with their nodes.
     pub fn replicas(&self) -> BTreeMap<String, Vec<(usize, ReplicaStatus)>> {
         let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for node in 0..NODES {
-            let Some(process) = &self.machines[node].process else { continue };
+        for (node, machine) in self.machines.iter().enumerate() {
+            let Some(process) = &machine.process else { continue };
             for status in process.enter(|| process.node.status()) {
                 groups.entry(status.group.clone()).or_default().push((node, status));
             }

@@ -46,8 +46,7 @@ pub struct Findings {
 pub fn run_with_extremes(seed: u64, steps: usize) -> Result<Findings, Violation> {
     machine::begin(seed);
     trace::begin(false);
-    let world =
-        Box::leak(Box::new(World::new(seed, None, std::time::Duration::from_secs(365 * 86_400), None)?));
+    let world = Box::leak(Box::new(World::new(seed, None, std::time::Duration::from_hours(8760), None)?));
     // A replica that begins with a snapshot lacks the entries before it.
     world.is_calm = true;
     play(world, steps)?;

@@ -31,7 +31,7 @@ impl World {
             left: found.left,
             others: found.others.clone(),
             method: None,
-            beyond_credit: Some(choice).filter(|_| self.rng.chance(90)),
+            beyond_credit: self.rng.chance(90).then_some(choice),
             lines,
             reason: None,
             allows_overdraft: false,

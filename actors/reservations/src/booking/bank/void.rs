@@ -23,7 +23,7 @@ fn voided(turn: &mut Turn<'_>, request: PaymentVoided) {
     let is_erased = reservation.booker.erased_at.is_some();
     let since = reservation.folio.lines.len();
     Posting::at(turn, &reservation, now).void(&mut reservation, payment);
-    let reason = Some(reason).filter(|_| !is_erased);
+    let reason = (!is_erased).then_some(reason);
     for line in &mut reservation.folio.lines[since..] {
         line.by.clone_from(&by);
         line.reason.clone_from(&reason);

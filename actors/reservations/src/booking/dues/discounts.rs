@@ -57,7 +57,7 @@ pub(super) fn waive_tax(
     if reservation.stay(stay).is_some_and(|own| persons <= own.guests()) {
         posting.waive_tax(reservation, stay, persons);
     }
-    (reservation.folio.lines.len() > since).then_some(()).ok_or(InvalidField::NothingToWaive)
+    (reservation.folio.lines.len() > since).ok_or(InvalidField::NothingToWaive)
 }
 
 /// The numbers of standing charges that have one payer, and the `payer` and the `stay` if these are given.

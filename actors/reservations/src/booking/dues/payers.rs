@@ -108,7 +108,7 @@ pub(super) fn require_known(turn: &Turn<'_>, reservation: &Reservation, payer: P
         Payer::Guest(_) => reservation.stay_of_payer(payer).is_some(),
         Payer::Company(company) => turn.has(&COMPANIES, &(reservation.hotel, company)),
     };
-    is_known.then_some(()).ok_or(Refusal::Invalid(InvalidField::UnknownPayer))
+    is_known.ok_or(Refusal::Invalid(InvalidField::UnknownPayer))
 }
 
 /// Saves a folio that has changed, with the caller as the author of its moves and splits.

@@ -18,7 +18,7 @@ pub(super) fn check(external: &ExternalReservation) -> Result<(), InvalidField> 
     of_guest(external).check()?;
     let charges = external.details.charges.as_deref().unwrap_or_default();
     let are_valid = charges.len() <= LINES_MAX / 2 && charges.iter().all(is_valid);
-    are_valid.then_some(()).ok_or(InvalidField::ExternalDetails { charges_max: LINES_MAX as u32 / 2 })
+    are_valid.ok_or(InvalidField::ExternalDetails { charges_max: LINES_MAX as u32 / 2 })
 }
 
 fn is_valid(charge: &ExternalCharge) -> bool {

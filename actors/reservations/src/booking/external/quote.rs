@@ -62,8 +62,8 @@ pub(super) fn checked(
         let price = quote.total;
         let charge = of_day_use(&mut quote, price, hotel)?;
         charges.extend(
-            Some(charge)
-                .filter(|_| !matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow)),
+            (!matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow))
+                .then_some(charge),
         );
     }
     if !(0..=paid_max).contains(&external.paid) {

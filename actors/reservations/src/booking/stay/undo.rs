@@ -47,7 +47,7 @@ fn undo(turn: &mut Turn<'_>, request: &Undo) -> Result<Reservation, Refusal> {
             _ => reservation.time_for(stay.number, done).map(|at| times.end_of_day(&zone, at)),
         };
         let is_open = final_at.is_some_and(|at| now < at) && !is_full;
-        (stay.state.status() == required).then(|| is_open.then_some(()).ok_or(Refusal::WrongDay { today }))
+        (stay.state.status() == required).then(|| is_open.ok_or(Refusal::WrongDay { today }))
     });
     let is_retry = reservation.timeline.last().is_some_and(|last| {
         last.event == undone && (last.stay.is_none() || request.stay.is_none() || last.stay == request.stay)

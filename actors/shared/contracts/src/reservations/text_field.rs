@@ -37,7 +37,7 @@ impl TextField {
     /// [`InvalidField::Line`].
     pub fn check(self, text: &str, chars_max: usize) -> Result<(), InvalidField> {
         let is_valid = domain::text::is_line(text, chars_max);
-        is_valid.then_some(()).ok_or(InvalidField::Line { of: self, chars_max: chars_max as u32 })
+        is_valid.ok_or(InvalidField::Line { of: self, chars_max: chars_max as u32 })
     }
 
     /// Refuses a text that is not two capitals.
@@ -46,6 +46,6 @@ impl TextField {
     /// [`InvalidField::CountryOf`].
     pub fn check_country(self, code: &str) -> Result<(), InvalidField> {
         let is_valid = code.len() == 2 && code.bytes().all(|letter| letter.is_ascii_uppercase());
-        is_valid.then_some(()).ok_or(InvalidField::CountryOf { of: self })
+        is_valid.ok_or(InvalidField::CountryOf { of: self })
     }
 }

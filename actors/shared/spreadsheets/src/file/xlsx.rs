@@ -61,7 +61,8 @@ fn unpacked(file: &[u8], deadline: &Deadline) -> Result<Vec<u8>, Fault> {
         if xml.contains(&0) {
             continue;
         }
-        let mut reader = quick_xml::Reader::from_reader(&xml[..]);
+        let text = String::from_utf8_lossy(&xml);
+        let mut reader = quick_xml::Reader::from_str(&text);
         reader.config_mut().allow_dangling_amp = true;
         // An entity or a comment splits a text into several events.
         let mut text_bytes = 0;
@@ -72,7 +73,7 @@ fn unpacked(file: &[u8], deadline: &Deadline) -> Result<Vec<u8>, Fault> {
                 Event::Eof => break,
                 Event::Start(tag) | Event::Empty(tag) => {
                     let is_style =
-                        matches!(tag.local_name().as_ref(), b"xf" | b"font" | b"fill" | b"border" | b"sheet");
+                        matches!(tag.local_name().as_ref(), "xf" | "font" | "fill" | "border" | "sheet");
                     (styles, longest) = (styles + usize::from(is_style), longest.max(tag.len()));
                     text_bytes = 0;
                 }

@@ -111,7 +111,7 @@ pub(super) fn prepare_logo(
     deadline: &Deadline,
 ) -> Result<(Photo, Vec<PhotoFile>), PhotoError> {
     let mut image = read(file, deadline, |width, height| {
-        (width.min(height) >= LOGO_SIDE_MIN).then_some(()).ok_or(PhotoError::LogoTooSmall)
+        (width.min(height) >= LOGO_SIDE_MIN).ok_or(PhotoError::LogoTooSmall)
     })?;
     if image.width() > LOGO_SIZE.0 || image.height() > LOGO_SIZE.1 {
         image = image.resize(LOGO_SIZE.0, LOGO_SIZE.1, FilterType::CatmullRom);

@@ -43,8 +43,7 @@ pub fn parse_id(id: &str) -> Option<(Instant, &str)> {
     let (time, node) = id.strip_prefix("bak_")?.split_once('_')?;
     let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     let is_node = !node.is_empty() && node.bytes().all(is_name);
-    Some((time.parse().ok()?, node))
-        .filter(|_| is_node && time.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+    (is_node && time.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some((time.parse().ok()?, node))
 }
 
 impl BackupFiles {

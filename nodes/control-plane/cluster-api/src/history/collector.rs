@@ -98,7 +98,7 @@ fn requests(
     let Some(any) = view.nodes.keys().find(|name| is_up(name)) else { return Vec::new() };
     let requests = view.nodes.keys().filter_map(|of| {
         let missing = if of == here { !has_own } else { latest(of).is_none() };
-        let to = if is_up(of) { of } else { Some(any).filter(|_| missing)? };
+        let to = if is_up(of) { of } else { missing.then_some(any)? };
         Some(Request { to: to.clone(), of: of.clone(), after: latest(of).filter(|_| !missing) })
     });
     requests.collect()

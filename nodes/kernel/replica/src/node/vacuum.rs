@@ -23,7 +23,7 @@ const EVERY: Duration = Duration::from_secs(2);
 /// The pause after a failure: the disk may be full.
 const RETRY: Duration = Duration::from_secs(30);
 /// The log is vacuumed at least this often, because it has entries of replicas that have left this node.
-const LOG_EVERY: Duration = Duration::from_secs(12 * 3600);
+const LOG_EVERY: Duration = Duration::from_hours(12);
 const DONE_FILE: &str = "vacuumed";
 
 #[derive(Default)]

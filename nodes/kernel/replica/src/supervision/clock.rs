@@ -20,7 +20,7 @@ const RECENT_ROWS_MAX: u16 = 512;
 /// How often expired keys are deleted.
 const EXPIRE_EVERY: Duration = Duration::from_secs(60);
 /// The same while nothing else happens in the group.
-const EXPIRE_QUIET_EVERY: Duration = Duration::from_secs(6 * 60 * 60);
+const EXPIRE_QUIET_EVERY: Duration = Duration::from_hours(6);
 /// While a timer is set, the wall clock is read at least this often: it may be adjusted, or the machine may sleep.
 const CHECK_EVERY: Duration = Duration::from_secs(30);
 /// A timer fires up to this many milliseconds late, so that those which are due at about the same time share a log entry.
