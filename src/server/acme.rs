@@ -54,7 +54,7 @@ pub(crate) fn write_placeholder(data: &Path, domain: &str) -> anyhow::Result<()>
     if files(data).validity().is_ok() {
         return Ok(());
     }
-    let key = rcgen::KeyPair::generate()?;
+    let key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
     let mut parameters = rcgen::CertificateParams::new([domain.to_owned()])?;
     parameters.not_after = parameters.not_before;
     write_private(

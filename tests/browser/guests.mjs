@@ -66,7 +66,7 @@ export async function guests(page, { desk, day, press, advance }) {
   await press(page, /^Check in/);
   // A move is made beside the booking, which then shows it.
   await page.locator("#stay-1").getByRole("link", { name: /^Move/ }).click();
-  await page.locator("#f-room").selectOption(await page.locator("#f-room option", { hasText: /\b13\b/ }).getAttribute("value"));
+  await page.locator("#f-room").selectOption(await page.locator("#f-room option", { hasText: /^13:/ }).getAttribute("value"));
   await press(page, /^Move$/);
   assert.equal(await page.locator(":focus").textContent(), "Move · Room 13");
   await page.getByText("Post a charge").click();

@@ -42,7 +42,8 @@ async fn add_passkey(server: &TestServer, cookie: &mut String) {
     // The user is present and verified, and there is a credential. Then a counter, a model, and an id of two bytes.
     let credential = [&[0b0100_0101][..], &[0; 4], &[0; 16], &[0, 2], b"id"].concat();
     let authenticator_data = [HEXLOWER.decode(SITE_HASH).unwrap(), credential].concat();
-    let public_key = rcgen::KeyPair::generate().unwrap().subject_public_key_info();
+    let public_key =
+        rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).unwrap().subject_public_key_info();
     let [client_data, authenticator_data, public_key] =
         [client_data.into_bytes(), authenticator_data, public_key]
             .map(|bytes| BASE64URL_NOPAD.encode(&bytes));

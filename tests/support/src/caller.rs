@@ -144,7 +144,7 @@ impl RequestBuilder {
     /// Adds a header.
     #[must_use]
     pub fn header(self, name: &str, value: &str) -> Self {
-        Self { inner: self.inner.header(name, value), ..self }
+        Self { inner: self.inner.header(name, value.as_bytes()), ..self }
     }
 
     /// Adds an `Idempotency-Key` header.

@@ -487,7 +487,7 @@ const TWO_SHARDS: [(&str, &str); 2] =
 /// Tests that need scheduled backups turn them on: they take processor time, and keep entries in the log.
 pub(crate) const NO_BACKUPS: (&str, &str) = ("AUBERGE_BACKUPS__ENABLED", "false");
 
-/// The binary of this build, in the parent directory of the test binaries. `AUBERGE_BIN` overrides the path.
+/// The binary of this build, in the folder of the test binary's profile. `AUBERGE_BIN` overrides the path.
 ///
 /// # Panics
 /// When the test binary is not in a directory of cargo.
@@ -496,8 +496,8 @@ pub fn binary() -> PathBuf {
         return named.into();
     }
     let own = std::env::current_exe().expect("the path of the test binary is unknown");
-    let place = own.ancestors().nth(2).expect("the test binary is not in target/PROFILE/deps");
-    place.join("auberge")
+    // Cargo keeps test binaries in `target/PROFILE/build/PACKAGE/HASH/out`.
+    own.ancestors().nth(5).expect("the test binary is not in a folder of Cargo").join("auberge")
 }
 
 /// The text of a JSON string.

@@ -18,7 +18,7 @@ mod tests {
         assert!(picture.starts_with("<?xml ") && picture.ends_with("</svg>") && picture.len() < 20_000);
         // Version 4 has 33 modules a side. The first dark module follows 4 light ones on each side.
         assert!(picture.contains(r#"viewBox="0 0 41 41""#), "{picture}");
-        assert!(picture.contains(r#"d="M4 4h1v1H4V4"#), "{picture}");
+        assert!(picture.contains(r#"d="M4 4h1v1h-1z"#), "{picture}");
         assert_eq!(super::svg(&"x".repeat(5_000)), None);
     }
 }

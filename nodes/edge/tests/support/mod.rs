@@ -294,7 +294,7 @@ pub async fn ask(
     let (method, path) = line.split_once(' ').unwrap();
     let mut request = Request::builder().method(method.parse::<Method>().unwrap()).uri(path.parse().unwrap());
     for (name, value) in headers {
-        request = request.header(*name, *value);
+        request = request.header(*name, poem::http::HeaderValue::from_bytes(value.as_bytes()).unwrap());
     }
     let request = match body {
         "" => request.finish(),

@@ -99,7 +99,7 @@ impl CertificateAuthority {
         params.distinguished_name = distinguished_name(&format!("authority of {cluster}"), cluster);
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-        let key = KeyPair::generate()?;
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         let key_pem = key.serialize_pem();
         let certificate = params.self_signed(&key)?.pem();
         let issuer = Issuer::new(params, key);
@@ -167,7 +167,7 @@ impl CertificateAuthority {
         params.extended_key_usages =
             vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         params.use_authority_key_identifier_extension = true;
-        let key = KeyPair::generate()?;
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
         let issued = params.signed_by(&key, &self.issuer)?;
         let info = parse_certificate(issued.der())
             .map_err(|why| CertificateError::Unreadable { path: node.into(), why })?;
