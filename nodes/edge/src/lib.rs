@@ -71,7 +71,7 @@ pub use instant::{Date, Instant};
 pub use json::parse_json;
 pub use json_array::array_items;
 pub use languages::accepted_languages;
-pub use methods::{Methods, get, post};
+pub use methods::{Methods, get, get_and_post, post};
 pub use metrics::{count, install as install_metrics, recorded as recorded_metrics};
 pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;

@@ -1,6 +1,8 @@
 //! The methods of a path that is in no OpenAPI document. Like Poem's `get` and `post`, but every path also answers OPTIONS, lists
 //! its methods in `Allow`, and answers HEAD if it answers GET.
 
+use std::sync::Arc;
+
 use poem::endpoint::BoxEndpoint;
 use poem::http::{HeaderValue, Method, StatusCode, header};
 use poem::{Endpoint, EndpointExt, IntoEndpoint, IntoResponse, Request, Response};
@@ -36,6 +38,12 @@ where
     E::Endpoint: 'static,
 {
     Methods::default().with(Method::POST, endpoint)
+}
+
+/// A path that shows a form and takes it, with one endpoint.
+pub fn get_and_post(endpoint: impl Endpoint + 'static) -> Methods {
+    let shared = Arc::new(endpoint.map_to_response().boxed());
+    get(Arc::clone(&shared)).post(shared)
 }
 
 impl Methods {

@@ -35,7 +35,8 @@ pub struct Page {
 
 /// Each route in the source of the pages with each of its methods: `GET /desk/:hotel`.
 pub fn routes() -> BTreeSet<String> {
-    let route = Regex::new(r#"^\s*(?:format!\()?"(/[^"]*)"\)?,\s*(get\([\w:]+\))?\s*\.?(post\()?"#).unwrap();
+    let route = Regex::new(r#"^\s*(?:format!\()?"(/[^"]*)"\)?,\s*(get(?:\([\w:]+\)|_and_))?\s*\.?(post\()?"#)
+        .unwrap();
     let mut found = BTreeSet::new();
     for call in source(&test_support::workspace().join("actors/ui/src")).split(".at(").skip(1) {
         let Some(parts) = route.captures(call) else { continue };

@@ -13,6 +13,7 @@ use language::Language;
 use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
 use poem::{FromRequest, Request, RequestBody, Response};
 use protocol::Timestamp;
+use render::Data;
 use serde::de::DeserializeOwned;
 
 use crate::kit::brand::Brand;
@@ -22,7 +23,7 @@ use crate::kit::error::PageError;
 use crate::kit::format::Locale;
 use crate::kit::frame::{LanguageLink, PageFrame};
 use crate::kit::session::{Flash, Session};
-use crate::kit::{Fields, View};
+use crate::kit::{Fields, View, text};
 
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -239,35 +240,26 @@ impl PageContext {
     pub fn show<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
         // Every page of a signed-in user contains the sign-out form.
         let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
-        self.render(V::TEMPLATE, title, &token, serde_json::to_value(view))
+        self.render(V::TEMPLATE, title, &token, Data::new(view))
     }
 
     /// A page with forms that change state.
     pub fn show_form<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(V::TEMPLATE, title, &token, serde_json::to_value(view))
+        self.render(V::TEMPLATE, title, &token, Data::new(view))
     }
 
     /// A part that a script inserts into an open page. It leaves the session's notice for the next page.
     pub fn show_part<V: View>(&self, view: &V) -> Result<Response, PageError> {
-        #[derive(serde::Serialize)]
-        struct Part<'a, T> {
-            page: std::collections::BTreeMap<&'static str, String>,
-            #[serde(flatten)]
-            view: &'a T,
-        }
-        let page = [("csrf", self.site.csrf.token(&self.session.form_subject()))].into();
-        Ok(self.html(self.site.renderer(self.locale).render(V::TEMPLATE, &Part { page, view })?))
+        let csrf = self.site.csrf.token(&self.session.form_subject());
+        let frame = PageFrame { csrf: &csrf, now: self.hotel_now, ..PageFrame::default() };
+        Ok(self.html(
+            self.site.renderer(self.locale).render(V::TEMPLATE, &Data::new(view).with("page", &frame))?,
+        ))
     }
 
-    /// Takes the view as JSON, so that it is compiled once and not for each view.
-    fn render(
-        &mut self,
-        template: &str,
-        title: &str,
-        csrf: &str,
-        view: serde_json::Result<serde_json::Value>,
-    ) -> Result<Response, PageError> {
+    /// Takes the view as `Data`, so that it is compiled once and not for each view.
+    fn render(&mut self, template: &str, title: &str, csrf: &str, view: Data) -> Result<Response, PageError> {
         let flash = self.session.flash.take();
         if flash.is_some() {
             self.save_session();
@@ -292,6 +284,7 @@ impl PageContext {
             lang: locale.language.code(),
             direction: locale.language.direction(),
             languages: languages.iter().filter(|_| self.is_link).map(link).collect(),
+            now: self.hotel_now,
             here: path.split('/').nth(1).unwrap_or_default(),
             posted: !self.is_link,
             csrf,
@@ -306,10 +299,7 @@ impl PageContext {
             texts: texts.links(),
             brand: self.brand.clone().or_else(|| self.site.brand.get()),
         };
-        let whole = view
-            .and_then(|view| frame.around_json(view))
-            .map_err(|error| PageError::Internal(error.to_string()))?;
-        Ok(self.html(self.site.renderer(locale).render(template, &whole)?))
+        Ok(self.html(self.site.renderer(locale).render(template, &view.with("page", &frame))?))
     }
 
     fn html(&self, html: String) -> Response {
@@ -360,6 +350,11 @@ impl PageContext {
     pub fn redirect_with(&mut self, path: &str, tone: &str, text: impl Into<String>) -> Response {
         self.flash(tone, text);
         self.redirect(path)
+    }
+
+    /// Redirects to a page that says why nothing was done. `key` is that of a message without values.
+    pub fn redirect_failed(&mut self, path: &str, key: &str) -> Response {
+        self.redirect_with(path, "failed", text!(self.locale, key))
     }
 
     /// Adds the cookies that have changed to a response.

@@ -8,7 +8,7 @@ use domain::ReservationId;
 use edge::csrf::Csrf;
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials};
-use language::{Language, Locale};
+use language::Locale;
 use quick_cache::sync::Cache;
 use render::{RenderError, Renderer};
 use serde::Serialize;
@@ -17,6 +17,7 @@ use visitor::limits::VisitorLimits;
 use visitor::sign_in::SignIns;
 
 use crate::kit::assets::{AssetUrls, assets, templates};
+use crate::kit::format;
 use crate::kit::operator_texts::OperatorTexts;
 use crate::kit::text::messages;
 
@@ -144,7 +145,7 @@ pub struct Site {
     pub(crate) csrf: Csrf,
     /// Without it, there are no pages for settings.
     pub(crate) installation: Option<Arc<dyn crate::installation::Installation>>,
-    /// One for each language, in the order of [`Language::ALL`].
+    /// In the order of [`Locale::index`].
     renderers: Vec<Renderer>,
     /// Cached access tokens by session, with their expiry.
     pub(crate) tokens: Cache<String, (Arc<str>, protocol::Timestamp)>,
@@ -164,8 +165,9 @@ impl Site {
         dependencies.public_url.truncate(dependencies.public_url.trim_end_matches('/').len());
         let (assets, urls): (_, AssetUrls) = assets();
         let compiled = Renderer::embedded(templates())?.with_global("assets", &urls);
-        let renderer = |language: Language| compiled.clone().with_messages(messages(), language.into());
-        let renderers = Language::ALL.map(renderer).into();
+        let renderer =
+            |locale| format::with_filters(compiled.clone(), locale).with_messages(messages(), locale);
+        let renderers = Locale::all().map(renderer).collect();
         let csrf = Csrf::new(dependencies.forms.clone());
         Ok(Self {
             dependencies,
@@ -191,9 +193,9 @@ impl Site {
         Self { renderers, ..self }
     }
 
-    /// The templates in a language.
+    /// The templates in a locale.
     pub(crate) fn renderer(&self, locale: Locale) -> &Renderer {
-        &self.renderers[locale.language as usize]
+        &self.renderers[locale.index()]
     }
 
     /// Without one, mails are only written to files.

@@ -1,5 +1,6 @@
 //! The variable `page`, which all templates have beside their view.
 
+use protocol::Timestamp;
 use serde::Serialize;
 
 use super::brand::Brand;
@@ -13,6 +14,8 @@ pub(crate) struct PageFrame<'a> {
     pub lang: &'a str,
     pub direction: &'a str,
     pub languages: Vec<LanguageLink>,
+    /// The time at the hotel that the page is about.
+    pub now: Timestamp,
     /// The first segment of the path.
     pub here: &'a str,
     /// The page answers a form.
@@ -40,19 +43,4 @@ pub(crate) struct LanguageLink {
     pub code: &'static str,
     pub name: &'static str,
     pub href: String,
-}
-
-impl PageFrame<'_> {
-    /// All variables of a template: those of its view, and `page`.
-    pub fn around(&self, view: impl Serialize) -> serde_json::Result<serde_json::Value> {
-        self.around_json(serde_json::to_value(view)?)
-    }
-
-    /// As [`Self::around`], for a view that is converted already.
-    pub(super) fn around_json(&self, mut whole: serde_json::Value) -> serde_json::Result<serde_json::Value> {
-        if let Some(members) = whole.as_object_mut() {
-            members.insert("page".to_owned(), serde_json::to_value(self)?);
-        }
-        Ok(whole)
-    }
 }

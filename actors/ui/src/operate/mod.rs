@@ -6,7 +6,7 @@ mod inbox;
 mod recovery;
 mod settings;
 
-use edge::{get, post};
+use edge::{get, get_and_post, post};
 use poem::Route;
 
 use crate::kit::{PageContext, PageError};
@@ -19,7 +19,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/operate/nodes/:node", get(console::show))
         .at("/operate/groups/:service/:shard", get(console::show))
         .at("/operate/token", post(console::token))
-        .at("/operate/settings/:table", get(settings::page).post(settings::page))
+        .at("/operate/settings/:table", get_and_post(settings::page))
         .at("/operate/recovery-file", post(recovery::download))
         .at("/operate/take-over", post(recovery::take_over))
         .at("/operate/inbox", get(inbox::list))

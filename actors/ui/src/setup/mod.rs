@@ -4,7 +4,7 @@ mod account;
 mod hotel;
 mod installation;
 
-use edge::get;
+use edge::{get, get_and_post};
 use poem::{Response, Route};
 use serde::Serialize;
 
@@ -21,11 +21,11 @@ const STEPS: [&str; 12] = [
 pub(crate) fn add_to(routes: Route) -> Route {
     hotel::STEPS
         .iter()
-        .fold(routes, |routes, step| routes.at(format!("/setup/{step}"), get(hotel::page).post(hotel::page)))
-        .at("/setup", get(account::page).post(account::page))
-        .at("/setup/payments", get(installation::settings).post(installation::settings))
-        .at("/setup/mail", get(installation::settings).post(installation::settings))
-        .at("/setup/backups", get(installation::settings).post(installation::settings))
+        .fold(routes, |routes, step| routes.at(format!("/setup/{step}"), get_and_post(hotel::page)))
+        .at("/setup", get_and_post(account::page))
+        .at("/setup/payments", get_and_post(installation::settings))
+        .at("/setup/mail", get_and_post(installation::settings))
+        .at("/setup/backups", get_and_post(installation::settings))
         .at("/setup/done", get(installation::done))
 }
 

@@ -6,6 +6,7 @@ use contracts::reservations::booking_path;
 use edge::Problem;
 use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
+use render::Data;
 use serde::Serialize;
 
 use crate::kit::dependencies::Site;
@@ -154,6 +155,6 @@ pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     let title = text!(locale, title);
     let test = site.dependencies.bank.test;
     let frame = PageFrame { title: &title, lang: "en", direction: "ltr", test, ..PageFrame::default() };
-    let whole = frame.around(view(text, (status >= 500).then_some(request_id), status == 404)).ok();
-    whole.and_then(|whole| site.renderer(locale).render(MessagePage::TEMPLATE, &whole).ok()).unwrap_or(title)
+    let view = Data::new(&view(text, (status >= 500).then_some(request_id), status == 404));
+    site.renderer(locale).render(MessagePage::TEMPLATE, &view.with("page", &frame)).unwrap_or(title)
 }

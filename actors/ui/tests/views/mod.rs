@@ -46,6 +46,9 @@ const PAGE: &str = r#"
         #[serde(skip)] secret: u8,
         #[serde(flatten)] cost: Cost,
         loose: Value,
+        due: Money,
+        arrival: Option<Date>,
+        hotel: HotelId,
         form: FormView,
     }
     template!(Page<'_>, "page.html");
@@ -117,6 +120,16 @@ fn types_are_read_as_serde_writes_them() {
         "{{ pairs[0][1].name }}{{ title.a }}{{ rooms.b }}{{ loose.any.thing }}{{ page.any }}{{ desk }}",
         "a b desk",
     );
+}
+
+#[test]
+fn amounts_dates_and_ids_are_shown_only_through_their_filters() {
+    lacks(
+        "{{ due|money }}{{ due.amount|amount(due.currency) }}{% if arrival %}{{ arrival|day }}{% endif %}",
+        "",
+    );
+    lacks("{{ due }}{{ t('x', n=due.amount) }}{{ arrival or title }}{{ hotel }}", "Date HotelId Money i64");
+    lacks("{{ arrival|money }}{{ title|day }}{{ due.amount|amount }}", "amount day money");
 }
 
 #[test]

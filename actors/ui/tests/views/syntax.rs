@@ -26,7 +26,8 @@ pub type Arguments = Vec<(Option<String>, Expr)>;
 
 #[derive(Debug)]
 pub enum Node {
-    Print(Expr),
+    /// A value, and its line.
+    Print(Expr, usize),
     If(Expr, Vec<Node>, Vec<Node>),
     For {
         names: Vec<String>,
@@ -139,7 +140,7 @@ impl<'a> Parser<'a> {
         let mut nodes = Vec::new();
         while !(ends.is_empty() && self.peek(0).is_empty()) {
             if self.next() == "{{" {
-                nodes.push(Node::Print(self.expr()));
+                nodes.push(Node::Print(self.expr(), self.line()));
                 self.expect("}}");
                 continue;
             }
@@ -205,7 +206,7 @@ impl<'a> Parser<'a> {
             "call" => {
                 let parameters = if self.eat("(") { self.parameters() } else { Vec::new() };
                 let names = parameters.into_iter().filter_map(|(name, _)| name).collect();
-                let mut inner = vec![Node::Print(self.expr()), Node::Set(names, NOTHING)];
+                let mut inner = vec![Node::Print(self.expr(), self.line()), Node::Set(names, NOTHING)];
                 inner.extend(self.body(&["endcall"]).0);
                 Node::Scope(inner)
             }

@@ -6,12 +6,17 @@ use syn::parse::ParseStream;
 use syn::visit::{self, Visit};
 use syn::{Attribute, Fields, GenericArgument, Ident, ItemStruct, LitStr, PathArguments, Token, UseTree};
 
+/// Amounts in minor units are `i64`.
+const RAW: [&str; 6] = ["Money", "i64", "Currency", "Date", "Timestamp", "TimeOfDay"];
+
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Type {
     /// Not known, so it accepts all names.
     Any,
     /// A text, a number or a boolean.
     Plain,
+    /// An amount, a date or an id, whose stored form means nothing to a reader. By its name in Rust.
+    Raw(String),
     List(Box<Type>),
     Tuple(Vec<Type>),
     /// By its values.
@@ -46,7 +51,11 @@ impl Type {
 
     /// The type of a value that has one of the two.
     pub fn or(self, other: Self) -> Self {
-        if self == other { self } else { Self::Any }
+        match (self, other) {
+            (one, other) if one == other => one,
+            (raw @ Self::Raw(_), _) | (_, raw @ Self::Raw(_)) => raw,
+            _ => Self::Any,
+        }
     }
 
     fn showing(self, inputs: &[usize]) -> Self {
@@ -108,6 +117,7 @@ impl Types {
                 let names: Vec<_> = inputs.iter().map(|id| self.definitions[*id].name.as_str()).collect();
                 format!("the form of {}", names.join(" or "))
             }
+            Type::Raw(kind) => kind.clone(),
             Type::List(_) | Type::Tuple(_) => "a list".to_owned(),
             _ => "a plain value".to_owned(),
         }
@@ -117,6 +127,11 @@ impl Types {
     pub fn attribute(&self, of: &Type, name: &str) -> Option<Type> {
         match of {
             Type::Any | Type::Macro(..) => Some(Type::Any),
+            Type::Raw(kind) => match (kind.as_str(), name) {
+                ("Money", "amount") => Some(Type::Raw("i64".to_owned())),
+                ("Money", "currency") => Some(Type::Raw("Currency".to_owned())),
+                _ => None,
+            },
             Type::Plain | Type::List(_) | Type::Tuple(_) => None,
             Type::Map(value) => Some((**value).clone()),
             Type::Members(field, inputs) => {
@@ -214,6 +229,7 @@ impl Types {
         let arguments: Vec<_> = type_arguments(last).map(of).collect();
         let inner = arguments.last().cloned().unwrap_or(Type::Any);
         match (last.ident.to_string().as_str(), self.find(file, path)) {
+            (name, _) if RAW.contains(&name) || name.ends_with("Id") => Type::Raw(name.to_owned()),
             ("FormView", Some(id)) => self.instance(id, arguments).showing(&self.inputs_of_forms(file)),
             (_, Some(id)) => self.instance(id, arguments),
             ("Option" | "Box" | "Arc" | "Rc" | "Cow", _) => inner,

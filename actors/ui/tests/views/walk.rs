@@ -12,6 +12,21 @@ type Bodies<'a> = Vec<(&'a str, &'a [Node])>;
 
 const FUNCTIONS: [&str; 8] = ["t", "loop", "range", "dict", "namespace", "debug", "caller", "self"];
 
+/// The filters of `kit/format/filters.rs`, each with the type of its operand and the number of its arguments.
+const FORMATS: [(&str, &str, usize); 11] = [
+    ("money", "Money", 0),
+    ("amount", "i64", 1),
+    ("amount_field", "i64", 1),
+    ("day", "Date", 0),
+    ("day_month", "Date", 0),
+    ("weekday", "Date", 0),
+    ("near_day", "Date", 1),
+    ("iso", "Date", 0),
+    ("time", "TimeOfDay", 0),
+    ("instant", "Timestamp", 1),
+    ("deadline", "Timestamp", 2),
+];
+
 /// The variables besides the view, each with its folder and type. Those of the kit are on all pages.
 const FRAMES: [(&str, &str, &str); 4] = [
     ("page", "kit", "PageFrame"),
@@ -66,6 +81,12 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     fn report(&mut self, line: usize, what: &str) {
         self.findings.insert(format!("{}:{line}: {what}", self.file));
+    }
+
+    fn print(&mut self, value: &Type, line: usize) {
+        if let Type::Raw(kind) = value {
+            self.report(line, &format!("`{kind}` is shown without a filter"));
+        }
     }
 
     fn template(&mut self, name: &str, line: usize, variables: &mut Variables) {
@@ -126,7 +147,10 @@ impl<'a> Walk<'a> {
 
     fn node(&mut self, node: &'a Node, variables: &mut Variables) {
         match node {
-            Node::Print(value) => _ = self.expr(value, variables),
+            Node::Print(value, line) => {
+                let value = self.expr(value, variables);
+                self.print(&value, *line);
+            }
             Node::If(condition, then, otherwise) => {
                 self.expr(condition, variables);
                 let (known, mut after) = (self.known(condition, variables), Variables::new());
@@ -240,6 +264,12 @@ impl<'a> Walk<'a> {
                 self.block(self.overridden.clone(), variables);
                 Type::Any
             }
+            Expr::Call(callee, arguments, line) if matches!(&**callee, Expr::Name(name, _) if name == "t") => {
+                for (_, value) in self.arguments(arguments, variables) {
+                    self.print(&value, *line);
+                }
+                Type::Plain
+            }
             Expr::Call(callee, arguments, line) => {
                 let (callee, arguments) =
                     (self.expr(callee, variables), self.arguments(arguments, variables));
@@ -292,6 +322,11 @@ impl<'a> Walk<'a> {
         arguments: &Arguments,
         line: usize,
     ) -> Result<Type, (usize, String)> {
+        if let Some((_, operand, count)) = FORMATS.iter().find(|(format, ..)| *format == name) {
+            let fits = value == Type::Any || value == Type::Raw((*operand).to_owned());
+            let wrong = || (line, format!("`{name}` takes {operand} and {count} arguments"));
+            return (fits && arguments.len() == *count).then_some(Type::Plain).ok_or_else(wrong);
+        }
         let is_attribute =
             |key: &Option<String>| key.as_deref() == Some("attribute") || name.ends_with("attr");
         let chosen = match arguments.iter().find(|(key, _)| is_attribute(key)) {

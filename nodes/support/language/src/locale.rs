@@ -198,8 +198,13 @@ impl Locale {
         if self.american { "en-US" } else { self.language.code() }
     }
 
-    /// The index among the locales for which formatters exist.
-    pub(crate) fn index(self) -> usize {
+    /// Every locale.
+    pub fn all() -> impl Iterator<Item = Self> {
+        Language::ALL.into_iter().map(Self::from).chain([Self { american: true, ..Self::DEFAULT }])
+    }
+
+    /// The position in [`Self::all`].
+    pub fn index(self) -> usize {
         if self.american { Language::ALL.len() } else { self.language as usize }
     }
 

@@ -1,12 +1,14 @@
 //! Built-in templates.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use language::{Catalogue, Locale};
 use minijinja::syntax::SyntaxConfig;
-use minijinja::value::Serde;
+use minijinja::value::{Rest, Serde, merge_maps};
 use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, UndefinedBehavior, Value};
+use serde::de::DeserializeOwned;
 use serde::{Serialize, Serializer};
 
 use crate::error::{RenderError, RenderErrorKind};
@@ -30,8 +32,6 @@ const MARKDOWN: AutoEscape = AutoEscape::Custom(Cow::Borrowed("markdown"));
 pub struct Renderer {
     environment: Environment<'static>,
     directory: Option<PathBuf>,
-    globals: Vec<(String, Value)>,
-    messages: Option<(&'static Catalogue, Option<Locale>)>,
 }
 
 impl Renderer {
@@ -67,7 +67,7 @@ impl Renderer {
             let compiled = environment.add_template_owned(name.clone(), source.into());
             compiled.map_err(|error| RenderError::from_engine(&name, &error))?;
         }
-        Ok(Self { environment, directory: None, globals: Vec::new(), messages: None })
+        Ok(Self { environment, directory: None })
     }
 
     /// For development: reads templates from `directory` at each rendering, so that changes take effect at once.
@@ -80,9 +80,23 @@ impl Renderer {
     /// Adds a value that all templates can use as `name`, unless their data contains one.
     #[must_use]
     pub fn with_global(mut self, name: &str, value: impl Serialize) -> Self {
-        let value = Value::from(Serde(value));
-        self.environment.add_global(name.to_owned(), value.clone());
-        self.globals.push((name.to_owned(), value));
+        self.environment.add_global(name.to_owned(), Value::from(Serde(value)));
+        self
+    }
+
+    /// Adds a filter, or replaces one. It gets its operand and its arguments as one tuple. A null passes through it.
+    #[must_use]
+    pub fn with_filter<A: DeserializeOwned>(
+        mut self,
+        name: &'static str,
+        filter: impl Fn(A) -> String + Send + Sync + 'static,
+    ) -> Self {
+        self.environment.add_filter(name, move |Rest(values): Rest<Value>| {
+            if values.first().is_some_and(Value::is_none) {
+                return Ok(Value::from(()));
+            }
+            A::deserialize(Value::from(values)).map(|arguments| Value::from(filter(arguments)))
+        });
         self
     }
 
@@ -90,7 +104,6 @@ impl Renderer {
     #[must_use]
     pub fn with_messages(mut self, messages: &'static Catalogue, locale: Locale) -> Self {
         messages::add(&mut self.environment, messages, Some(locale));
-        self.messages = Some((messages, Some(locale)));
         self
     }
 
@@ -98,7 +111,6 @@ impl Renderer {
     #[must_use]
     pub fn with_messages_by_data(mut self, messages: &'static Catalogue) -> Self {
         messages::add(&mut self.environment, messages, None);
-        self.messages = Some((messages, None));
         self
     }
 
@@ -112,15 +124,14 @@ impl Renderer {
     /// # Errors
     /// If the template does not exist, the data lacks a field, or the rendering exceeds its limit.
     pub fn render(&self, name: &str, data: &impl Serialize) -> Result<String, RenderError> {
+        self.render_value(name, Value::from(Serde(data)))
+    }
+
+    fn render_value(&self, name: &str, data: Value) -> Result<String, RenderError> {
         let Some(directory) = &self.directory else { return render(&self.environment, name, data) };
-        let mut environment = new_environment();
+        let mut environment = self.environment.clone();
+        environment.clear_templates();
         environment.set_loader(minijinja::path_loader(directory));
-        for (name, value) in &self.globals {
-            environment.add_global(name.clone(), value.clone());
-        }
-        if let Some((messages, locale)) = self.messages {
-            messages::add(&mut environment, messages, locale);
-        }
         render(&environment, name, data)
     }
 }
@@ -134,6 +145,12 @@ impl Data {
     pub fn new(data: &impl Serialize) -> Self {
         Self(Value::from(Serde(data)))
     }
+
+    /// Adds a variable.
+    #[must_use]
+    pub fn with(self, name: &'static str, value: &impl Serialize) -> Self {
+        Self(merge_maps([self.0, Value::from(BTreeMap::from([(name, Self::new(value).0)]))]))
+    }
 }
 
 impl Serialize for Data {
@@ -142,10 +159,10 @@ impl Serialize for Data {
     }
 }
 
-fn render(environment: &Environment<'_>, name: &str, data: &impl Serialize) -> Result<String, RenderError> {
+fn render(environment: &Environment<'_>, name: &str, data: Value) -> Result<String, RenderError> {
     let template = environment.get_template(name);
     template
-        .and_then(|template| template.render(Serde(data)))
+        .and_then(|template| template.render(data))
         .map_err(|error| RenderError::from_engine(name, &error))
 }
 

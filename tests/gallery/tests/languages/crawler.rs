@@ -29,7 +29,7 @@ impl Crawler {
         let code: String = sources("actors/ui/src").into_iter().map(|(_, code)| code).collect();
         let route = |call: &str| {
             let (path, handlers) = call.trim_start().strip_prefix('"')?.split_once("\",")?;
-            handlers.trim_start().starts_with("get(").then(|| (path.to_owned(), false))
+            handlers.trim_start().starts_with("get").then(|| (path.to_owned(), false))
         };
         let routes: BTreeMap<_, _> = code.split(".at(").filter_map(route).collect();
         assert!(routes.len() > 100, "only {} routes were found", routes.len());
