@@ -367,7 +367,6 @@ impl Server {
             tokio::time::sleep(Duration::from_secs(1)).await;
             if let Some((since, fault @ store::Fault::Io(_))) = self.log.failing_since()
                 && since.elapsed() > self.settings.limits.log_failure_max.0
-                && !fault.is_disk_full()
             {
                 return anyhow::anyhow!(
                     "{} could not be written for {} s ({fault}). Everything that was acknowledged is on the disk: repair \

@@ -81,7 +81,7 @@ pub(crate) fn forget_summary(data: &Path) -> std::io::Result<()> {
 /// The error of a log that cannot be opened, with its remedy.
 pub(crate) fn error(data: &Path, fault: &Fault) -> anyhow::Error {
     match fault {
-        Fault::Io(_) => anyhow!("the log: {fault}"),
+        Fault::Io(_) | Fault::DiskFull(_) => anyhow!("the log: {fault}"),
         Fault::Corrupt(_) => anyhow!("the log: {fault}. {}", Remedies::of_stopped(data).log()),
     }
 }

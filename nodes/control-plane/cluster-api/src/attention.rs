@@ -6,7 +6,7 @@ use cluster_model::{
     ClusterResponse, GroupResponse, GroupState, NodeState, ParkedResponse, Problem, ProblemKind,
 };
 use directory::State;
-use replica::{Damage, DamageAdvice, HealthCheck, LOG_MISSING};
+use replica::{Damage, DamageAdvice, HealthCheck, QuarantineCause};
 
 use crate::local_view::LocalView;
 use crate::outage::has_majority;
@@ -15,9 +15,13 @@ use crate::outage::has_majority;
 const DISK_LOW: u64 = 1 << 30;
 
 /// The problems of groups and nodes, the most severe ones first.
-pub fn problems(cluster: &ClusterResponse, replace_after_secs: Option<u32>) -> Vec<Problem> {
+pub fn problems(
+    cluster: &ClusterResponse,
+    view: &LocalView,
+    replace_after_secs: Option<u32>,
+) -> Vec<Problem> {
     let mut found: Vec<Problem> = all_of(ProblemKind::Outage, without_majority(cluster)).collect();
-    found.extend(cluster.groups.iter().filter_map(group));
+    found.extend(cluster.groups.iter().filter_map(|one| group(one, view)));
     found.extend(all_of(ProblemKind::Damage, cluster.groups.iter().filter_map(failed_check)));
     let held: Vec<&str> =
         cluster.groups.iter().filter(|group| group.effects_held).map(|group| group.group.as_str()).collect();
@@ -139,9 +143,7 @@ pub fn remedy(view: &LocalView, group: &str, single_node: bool, advice: &DamageA
             advice.of(Damage::Group(group))
         ));
     }
-    let with_state = reachable
-        .iter()
-        .find(|(_, replica)| replica.damaged.as_ref().is_some_and(|why| why.contains(LOG_MISSING)));
+    let with_state = reachable.iter().find(|(_, replica)| replica.cause == Some(QuarantineCause::LogLost));
     let damage = with_state.map_or(Damage::Group(group), |&(node, _)| Damage::LogOfGroup { group, node });
     Some(format!(
         "every reachable replica of {group} is damaged: start any node that has another one. If there is none: {}",
@@ -214,13 +216,12 @@ fn without_majority(cluster: &ClusterResponse) -> Vec<String> {
     alike.into_iter().map(sentence).collect()
 }
 
-fn group(group: &GroupResponse) -> Option<Problem> {
+fn group(group: &GroupResponse, view: &LocalView) -> Option<Problem> {
     let name = &group.group;
     if let Some(why) = &group.quarantined {
-        // Such a replica is opened again and again, and goes on when the disk works.
-        let is_of_disk = why.contains("I/O error") || why.contains("No space left on device");
-        let kind =
-            if is_of_disk && !why.contains("corrupt: ") { ProblemKind::Disk } else { ProblemKind::Damage };
+        let is_of_disk =
+            view.stopped_replica(name).is_some_and(|replica| replica.cause == Some(QuarantineCause::Disk));
+        let kind = if is_of_disk { ProblemKind::Disk } else { ProblemKind::Damage };
         return Some(Problem::new(kind, format!("a replica of {name} is quarantined: {why}")));
     }
     if group.state == GroupState::Unavailable {

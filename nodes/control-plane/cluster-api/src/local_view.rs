@@ -41,6 +41,12 @@ impl Connections {
 }
 
 impl LocalView {
+    /// A replica of the group that is quarantined or damaged.
+    pub fn stopped_replica<'a>(&'a self, group: &'a str) -> Option<&'a ReplicaStatus> {
+        let mut replicas = self.replicas(group).map(|(_, replica)| replica);
+        replicas.find(|replica| replica.quarantined.is_some() || replica.damaged.is_some())
+    }
+
     /// The nodes as `node` observes them. A single node observes none, and is described by its own status.
     pub fn of(node: &Node, name: &str, http_address: &str, data: &Path) -> Self {
         let mut nodes = node.cluster_view().borrow().nodes.clone();

@@ -62,7 +62,7 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         moves: records.iter().flat_map(|records| &records.moves).map(MoveResponse::from).collect(),
     };
     let replace_after = records.map(|records| records.cluster.settings.replace_after_secs);
-    problems.extend(attention::problems(&cluster, replace_after));
+    problems.extend(attention::problems(&cluster, view, replace_after));
     // Its effects are held too, but it has no original to stop.
     if problems.iter().any(|problem| problem.kind == ProblemKind::GoneBack) {
         problems.retain(|problem| problem.kind != ProblemKind::Held);
@@ -157,8 +157,8 @@ fn group(name: &str, record: Option<&GroupRecord>, view: &LocalView) -> GroupRes
     // A leader that lost its majority may not have noticed yet.
     let leader = leader.filter(|_| up > all / 2);
     let quarantined = view
-        .replicas(name)
-        .find_map(|(_, replica)| replica.quarantined.clone().or_else(|| replica.damaged.clone()));
+        .stopped_replica(name)
+        .and_then(|replica| replica.quarantined.clone().or_else(|| replica.damaged.clone()));
     let state = match leader {
         None => GroupState::Unavailable,
         Some(_) if up < wanted || quarantined.is_some() => GroupState::Degraded,

@@ -22,9 +22,12 @@ pub enum StopReason {
     /// The state machine or openraft failed.
     #[error("{0}")]
     Failed(String),
-    /// The disk failed, or its content is damaged.
+    /// The disk failed.
     #[error("the store failed: {0}")]
     Store(String),
+    /// The content of the disk is damaged.
+    #[error("the store failed: {0}")]
+    Corrupt(String),
     /// An entry or a row was written by a newer version of the program: see [`StateError::Unsupported`].
     #[error("this program does not support {0}: upgrade it")]
     Unsupported(String),
@@ -33,10 +36,19 @@ pub enum StopReason {
     ShutDown,
 }
 
+impl From<&Fault> for StopReason {
+    fn from(fault: &Fault) -> Self {
+        match fault {
+            Fault::Io(_) | Fault::DiskFull(_) => Self::Store(fault.to_string()),
+            Fault::Corrupt(_) => Self::Corrupt(fault.to_string()),
+        }
+    }
+}
+
 impl From<StateError> for StopReason {
     fn from(error: StateError) -> Self {
         match error {
-            StateError::Store(fault) => Self::Store(fault.to_string()),
+            StateError::Store(fault) => Self::from(&fault),
             StateError::Unsupported(what) => Self::Unsupported(what),
         }
     }

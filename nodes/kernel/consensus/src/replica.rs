@@ -345,7 +345,7 @@ impl Replica {
     /// The error for calls after the replica has stopped.
     pub(crate) fn stopped(&self) -> ProposeError {
         match self.inner.shared.stop_reason().unwrap_or_else(|| stop_reason(&self.inner.raft)) {
-            StopReason::Store(why) => ProposeError::Store(why),
+            StopReason::Store(why) | StopReason::Corrupt(why) => ProposeError::Store(why),
             reason @ (StopReason::Failed(_) | StopReason::Unsupported(_) | StopReason::ShutDown) => {
                 ProposeError::Stopped(reason.to_string())
             }

@@ -177,7 +177,7 @@ pub(crate) fn catch_panic<T>(call: impl FnOnce() -> Result<T, StateError>) -> Re
         Ok(Ok(value)) => Ok(value),
         Ok(Err(error)) => Err(error.into()),
         Err(panic) => Err(match panic.downcast::<Fault>() {
-            Ok(fault) => StopReason::Store(fault.to_string()),
+            Ok(fault) => StopReason::from(&*fault),
             Err(panic) => {
                 let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
                 let text = text.or_else(|| panic.downcast_ref::<String>().cloned());

@@ -39,7 +39,7 @@ impl RaftSnapshotBuilder<Types> for Builder {
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
         if let Err(fault) = self.shared.flush().await {
-            self.shared.stop(StopReason::Store(fault.to_string()));
+            self.shared.stop(StopReason::from(&fault));
             return Err(io::Error::other(fault));
         }
         Ok(Snapshot { meta: self.meta.clone(), snapshot: SnapshotData::Local })

@@ -30,9 +30,12 @@ use crate::write_permit::WritePermits;
 /// Why a replica cannot start.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StartError {
-    /// The log or the state cannot be read, or is corrupt.
+    /// The log or the state cannot be read or written.
     #[error("{0}")]
     Store(String),
+    /// The log or the state is corrupt.
+    #[error("{0}")]
+    Corrupt(String),
     /// The state machine failed on a committed entry, which is replayed at each start.
     #[error("{0}")]
     StateMachine(String),
@@ -62,6 +65,7 @@ impl StartError {
         match shared.stop_reason() {
             Some(StopReason::Failed(why)) => Self::StateMachine(why),
             Some(StopReason::Store(why)) => Self::Store(why),
+            Some(StopReason::Corrupt(why)) => Self::Corrupt(why),
             Some(StopReason::Unsupported(what)) => Self::Unsupported(what),
             Some(StopReason::ShutDown) | None => Self::Store(error.to_string()),
         }
@@ -71,6 +75,7 @@ impl StartError {
 impl From<StateError> for StartError {
     fn from(error: StateError) -> Self {
         match error {
+            StateError::Store(fault @ Fault::Corrupt(_)) => Self::Corrupt(fault.to_string()),
             StateError::Store(fault) => Self::Store(fault.to_string()),
             StateError::Unsupported(what) => Self::Unsupported(what),
         }
@@ -149,7 +154,7 @@ impl Replica {
             let every = settings.flush_every();
             tokio::spawn(async move {
                 let fault = shared.flush_periodically(every).await;
-                shared.stop(StopReason::Store(fault.to_string()));
+                shared.stop(StopReason::from(&fault));
                 let _ = raft.shutdown().await;
             })
         };

@@ -118,7 +118,7 @@ impl Applier {
     }
 
     fn failed(&self, fault: Fault) -> io::Error {
-        self.shared.stop(StopReason::Store(fault.to_string()));
+        self.shared.stop(StopReason::from(&fault));
         io::Error::other(fault)
     }
 
@@ -130,7 +130,7 @@ impl Applier {
             StopReason::Unsupported(what) => {
                 StopReason::Unsupported(format!("{what}, in the entries up to {index}"))
             }
-            StopReason::Store(_) | StopReason::ShutDown => reason,
+            StopReason::Store(_) | StopReason::Corrupt(_) | StopReason::ShutDown => reason,
         };
         let text = reason.to_string();
         self.shared.stop(reason);

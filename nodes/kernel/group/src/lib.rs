@@ -53,7 +53,9 @@ pub use keyspace::{FIRST_PREFIX, Key, Keyspace, RowKey, Value};
 pub use migration::{Migration, Replacement};
 pub use ownership::Shard;
 pub use protocol::handler;
-pub use replica::{BarrierStatus, LastCheck, PoisonEntry, RaftRole, Rehearsal, ReplicaStatus, StartMode};
+pub use replica::{
+    BarrierStatus, LastCheck, PoisonEntry, QuarantineCause, RaftRole, Rehearsal, ReplicaStatus, StartMode,
+};
 pub use scan::{Scan, merged};
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,

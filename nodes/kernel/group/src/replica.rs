@@ -77,6 +77,17 @@ pub struct ReplicaStatus {
     pub confirmed: Digest,
     /// Set while the replica is behind a barrier, once that is on its disk.
     pub barrier: Option<BarrierStatus>,
+    /// The cause of its quarantine, if that has a remedy of its own.
+    pub cause: Option<QuarantineCause>,
+}
+
+/// A cause of a quarantine.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum QuarantineCause {
+    /// The disk fails or is full. The replica is opened again and again, and goes on when the disk works.
+    Disk,
+    /// Its log was set aside or removed, but it still has its state.
+    LogLost,
 }
 
 /// The status of a replica behind a barrier.

@@ -57,12 +57,12 @@ pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
 pub use cluster_snapshot::{ClusterSnapshot, Cut, LogPart, SnapshotError, Written};
 pub use consensus::LogPosition;
-pub use group::{BarrierStatus, RaftRole, Rehearsal, ReplicaStatus, StartMode};
+pub use group::{BarrierStatus, QuarantineCause, RaftRole, Rehearsal, ReplicaStatus, StartMode};
 pub use health::{BackupReport, Damage, DamageAdvice, FailingChecks, HealthCheck};
 pub use limits::Limits;
 pub use node::{
-    HostError, LOG_MISSING, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups,
-    give_up_log, give_up_replica, skipped_turns,
+    HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,
+    give_up_replica, skipped_turns,
 };
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};

@@ -14,6 +14,7 @@ pub(crate) fn io_fault(path: &Path, error: &io::Error) -> Fault {
     let text = format!("{}: {error}", path.display());
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => Fault::Corrupt(text),
+        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => Fault::DiskFull(text),
         _ => Fault::Io(text),
     }
 }
@@ -77,4 +78,18 @@ pub(crate) fn remove_dir(path: &Path) -> Result<(), Fault> {
 
 fn parent(path: &Path) -> &Path {
     path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_disk_is_recognised() {
+        let is_full = |code| {
+            matches!(io_fault("log/1".as_ref(), &io::Error::from_raw_os_error(code)), Fault::DiskFull(_))
+        };
+        assert!(is_full(28) && is_full(122));
+        assert!(!is_full(5));
+    }
 }

@@ -8,8 +8,6 @@ const FAILURES_MIN: u32 = 3;
 const FAILURES_KEPT: Duration = Duration::from_mins(10);
 /// A probe signs in this often while all is well: providers limit sign-ins.
 const SIGN_IN_EVERY: Duration = Duration::from_mins(15);
-/// Enhanced status codes (RFC 3463), without their class, that concern only the recipient: a bad address, or a disabled or full mailbox.
-const OF_RECIPIENT: [&str; 5] = [".1.1", ".1.2", ".1.3", ".2.1", ".2.2"];
 
 #[derive(Debug, Default)]
 pub(crate) struct Health {
@@ -22,9 +20,6 @@ pub(crate) struct Health {
 impl Health {
     /// Records the result of an attempt to send a mail.
     pub fn sent(&mut self, result: Result<(), &str>) {
-        if result.is_err_and(|why| OF_RECIPIENT.iter().any(|code| why.ends_with(code))) {
-            return;
-        }
         let count = self.failures.as_ref().map_or(0, |(count, ..)| *count);
         self.failures = result.err().map(|why| (count.saturating_add(1), Instant::now(), why.to_owned()));
         self.signed_in_at = self.signed_in_at.filter(|_| result.is_ok());
@@ -67,14 +62,5 @@ mod tests {
             assert_eq!(health.of_mails().is_ok(), expected);
             assert!(health.needs_sign_in());
         }
-    }
-
-    #[test]
-    fn a_full_mailbox_is_no_failure_of_the_server() {
-        let mut health = Health::default();
-        for _ in 0..10 {
-            health.sent(Err("the server responded 452 4.2.2"));
-        }
-        assert_eq!(health.of_mails(), Ok(()));
     }
 }

@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use crate::connection::Failure;
 use crate::directory::Directory;
 use crate::dkim::Dkim;
 use crate::error::{SendError, SettingsError, TrialError, TrialStep};
@@ -31,6 +32,25 @@ impl std::fmt::Debug for Mailer {
             Backend::Smtp(_) => "Mailer(smtp)",
             Backend::Directory(_) => "Mailer(directory)",
         })
+    }
+}
+
+/// A failed attempt to send a mail.
+struct Unsent {
+    error: SendError,
+    /// Such a failure says nothing about the server's health.
+    is_of_recipient: bool,
+}
+
+impl From<SendError> for Unsent {
+    fn from(error: SendError) -> Self {
+        Self { error, is_of_recipient: false }
+    }
+}
+
+impl From<Failure> for Unsent {
+    fn from(failure: Failure) -> Self {
+        Self { is_of_recipient: failure.is_of_recipient(), error: failure.into() }
     }
 }
 
@@ -91,7 +111,10 @@ impl Mailer {
         Box::pin(async move {
             let begun = Instant::now();
             let sent = self.attempt(message).await;
-            self.health().sent(sent.as_ref().copied().map_err(SendError::reason));
+            if !sent.as_ref().is_err_and(|unsent| unsent.is_of_recipient) {
+                self.health().sent(sent.as_ref().copied().map_err(|unsent| unsent.error.reason()));
+            }
+            let sent = sent.map_err(|unsent| unsent.error);
             let result = match &sent {
                 Ok(()) => "sent",
                 Err(SendError::Transient(_)) => "failed",
@@ -125,7 +148,7 @@ impl Mailer {
         self.health.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    async fn attempt(&self, message: &Message) -> Result<(), SendError> {
+    async fn attempt(&self, message: &Message) -> Result<(), Unsent> {
         let built = self.build(message)?;
         match &*self.backend {
             Backend::Smtp(transport) => transport.send(&built).await?,

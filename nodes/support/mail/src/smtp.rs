@@ -30,7 +30,7 @@ pub(crate) struct Transport {
 
 impl Transport {
     /// Sends one mail.
-    pub async fn send(&self, message: &Message) -> Result<(), SendError> {
+    pub async fn send(&self, message: &Message) -> Result<(), Failure> {
         let _permit = self.permits.acquire().await;
         let connection = self.deliver(message).await?;
         self.idle().push((connection, Instant::now()));
@@ -82,6 +82,19 @@ impl Transport {
     fn idle(&self) -> MutexGuard<'_, Vec<(Connection, Instant)>> {
         self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+impl Failure {
+    /// Whether the enhanced status code (RFC 3463) concerns only the recipient: a bad address, or a disabled or full mailbox.
+    pub fn is_of_recipient(&self) -> bool {
+        let Self::Mail(error) = self else { return false };
+        let code = enhanced_code(&response_text(error));
+        code.is_some_and(|code| matches!(&code[1..], ".1.1" | ".1.2" | ".1.3" | ".2.1" | ".2.2"))
+    }
+}
+
+fn response_text(error: &smtp::Error) -> String {
+    std::error::Error::source(error).map(ToString::to_string).unwrap_or_default()
 }
 
 impl From<Failure> for SendError {
@@ -182,7 +195,7 @@ fn classify(error: &smtp::Error) -> SendError {
         return SendError::Transient(what.to_owned());
     };
     let code = u16::from(code);
-    let text = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
+    let text = response_text(error);
     let detail = enhanced_code(&text);
     let reason = match &detail {
         Some(detail) => format!("the server responded {code} {detail}"),

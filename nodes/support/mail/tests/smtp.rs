@@ -167,6 +167,20 @@ async fn the_greeting_has_a_full_domain_name_or_an_address() {
 }
 
 #[tokio::test]
+async fn a_full_mailbox_is_no_failure_of_the_server() {
+    for (response, is_healthy) in
+        [("452 4.2.2 the mailbox is full\r\n", true), ("451 4.3.0 try later\r\n", false)]
+    {
+        let (port, _) = server(Script { command: "RCPT", response }).await;
+        let mailer = mailer(port);
+        for _ in 0..10 {
+            mailer.send(&message()).await.expect_err(response);
+        }
+        assert_eq!(mailer.check().await.is_ok(), is_healthy, "{response}");
+    }
+}
+
+#[tokio::test]
 async fn an_unreachable_server_is_a_transient_failure() {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = listener.local_addr().expect("bound").port();

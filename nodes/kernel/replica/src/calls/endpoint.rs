@@ -72,7 +72,7 @@ pub(crate) enum ReplicaState {
     /// Open; it serves while its group has a leader.
     Open(Arc<OpenReplica>),
     /// Closed after repeated failures, with the reason.
-    Quarantined(String),
+    Quarantined(String, Option<group::QuarantineCause>),
     /// Closed because its data is of another release, with the reason. Nothing is damaged.
     Unsupported(String),
     /// Closed until the process ends, because it differs from the other replicas.
@@ -142,7 +142,7 @@ impl ReplicaEndpoint {
         match &*self.state() {
             ReplicaState::Open(open) => Ok(Arc::clone(open)),
             ReplicaState::Opening | ReplicaState::Closed => Err(Unavailable::new(Why::NoLeader)),
-            ReplicaState::Quarantined(_) | ReplicaState::Unsupported(_) | ReplicaState::Diverged(_) => {
+            ReplicaState::Quarantined(..) | ReplicaState::Unsupported(_) | ReplicaState::Diverged(_) => {
                 Err(Unavailable::new(Why::Quarantined))
             }
         }
@@ -154,7 +154,7 @@ impl ReplicaEndpoint {
             ReplicaState::Open(open) => open.core.consensus.is_leader(),
             ReplicaState::Opening
             | ReplicaState::Closed
-            | ReplicaState::Quarantined(_)
+            | ReplicaState::Quarantined(..)
             | ReplicaState::Diverged(_)
             | ReplicaState::Unsupported(_) => false,
         }
@@ -167,15 +167,19 @@ impl ReplicaEndpoint {
     /// Why the replica stays closed until an operator acts, if it does: it was quarantined, or needs an upgrade.
     pub fn quarantined(&self) -> Option<String> {
         match &*self.state() {
-            ReplicaState::Quarantined(why) | ReplicaState::Unsupported(why) => Some(why.clone()),
+            ReplicaState::Quarantined(why, _) | ReplicaState::Unsupported(why) => Some(why.clone()),
             ReplicaState::Diverged(divergence) => Some(divergence.to_string()),
             ReplicaState::Opening | ReplicaState::Open(_) | ReplicaState::Closed => None,
         }
     }
 
+    pub fn quarantine_cause(&self) -> Option<group::QuarantineCause> {
+        if let ReplicaState::Quarantined(_, cause) = &*self.state() { *cause } else { None }
+    }
+
     /// Whether the replica was closed after repeated failures, and is not opened again.
     pub fn is_quarantined(&self) -> bool {
-        matches!(&*self.state(), ReplicaState::Quarantined(_))
+        matches!(&*self.state(), ReplicaState::Quarantined(..))
     }
 
     /// How the replica differs from the others, if it was closed for that.

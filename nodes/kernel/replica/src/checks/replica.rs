@@ -201,7 +201,7 @@ fn shortened(mut violations: Vec<String>) -> Vec<String> {
 impl From<Halt> for ReplicaCheckFailure {
     fn from(halt: Halt) -> Self {
         match halt {
-            Halt::Store(Fault::Io(why)) => Self::Interrupted(why),
+            Halt::Store(Fault::Io(why) | Fault::DiskFull(why)) => Self::Interrupted(why),
             Halt::Replacing
             | Halt::Unsupported { .. }
             | Halt::OtherRules(_)

@@ -14,8 +14,6 @@ use crate::spawn;
 
 /// Why a replica is not opened whose store was removed: as a voter it would break the votes it gave.
 const STATE_MISSING: &str = "its state is missing, and with it the votes it gave";
-/// Why a replica is not opened whose log was set aside or removed.
-pub const LOG_MISSING: &str = "its log is lost, and with it the votes it gave";
 
 impl Node {
     /// Opens this node's replica of a group, and returns its raft id: a new one, unless the node has a replica already.
@@ -193,6 +191,7 @@ impl Node {
     async fn try_start(self: &Arc<Self>, group: &str, stored: &mut StoredReplica) -> Result<(), HostError> {
         let failed = |why: &str| HostError::Start { group: group.to_owned(), why: why.to_owned() };
         let damaged = |why: &str| HostError::store(group, Fault::Corrupt(why.to_owned()));
+        let log_lost = || HostError::LogLost { group: group.to_owned() };
         let cluster = self.cluster.get().ok_or_else(|| failed("the node is not connected"))?;
         let launcher = self.launch_of(group).ok_or_else(|| failed("the service is not registered"))?;
         let own = consensus::RaftNode { node: cluster.name.to_string() };
@@ -202,7 +201,7 @@ impl Node {
             {
                 return Err(failed(fenced::REASON));
             }
-            Lifecycle::LogLost => return Err(damaged(LOG_MISSING)),
+            Lifecycle::LogLost => return Err(log_lost()),
             Lifecycle::Creating | Lifecycle::Active | Lifecycle::Deleting | Lifecycle::Recovering(_) => {}
         }
         if stored.lifecycle == Lifecycle::Active && !self.has_state(group) {
@@ -215,7 +214,7 @@ impl Node {
             Lifecycle::Active if self.identity(group, &state).await?.is_none() => {
                 return Err(damaged(STATE_MISSING));
             }
-            Lifecycle::Active if self.lacks_log(group, &state).await? => return Err(damaged(LOG_MISSING)),
+            Lifecycle::Active if self.lacks_log(group, &state).await? => return Err(log_lost()),
             Lifecycle::Active => {}
             Lifecycle::Recovering(id) => {
                 let recovered = consensus::recover_as_sole_voter(

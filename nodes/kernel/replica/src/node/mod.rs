@@ -32,7 +32,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 use std::time::Instant;
 
 use group::disclosure::{Gate, Policy};
-use group::{Client, Credentials, ReplicaStatus, Unavailable, Why};
+use group::{Client, Credentials, QuarantineCause, ReplicaStatus, Unavailable, Why};
 use tokio::sync::{Semaphore, watch};
 
 use crate::change_notifier::ChangeNotifier;
@@ -46,7 +46,6 @@ use crate::node_requests::Respond;
 use crate::outbox::CrashFiles;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
-pub use hosting::LOG_MISSING;
 pub use integrity::{active_groups, give_up_log, give_up_replica, skipped_turns};
 use launch::LaunchOptions;
 pub use launch::Launcher;
@@ -140,6 +139,7 @@ struct Failed {
     damaged: bool,
     /// The disk has failed, so that it is opened again later.
     is_retried: bool,
+    cause: Option<QuarantineCause>,
 }
 
 /// A service that the cluster has.
@@ -159,6 +159,12 @@ pub enum HostError {
         group: String,
         /// What failed.
         fault: store::Fault,
+    },
+    /// The replica's log was set aside or removed.
+    #[error("the store of {group}: corrupt: its log is lost, and with it the votes it gave")]
+    LogLost {
+        /// The group.
+        group: String,
     },
     /// The replica was still not open after a minute.
     #[error("{group} did not open in time: {why}")]
@@ -298,10 +304,15 @@ impl Node {
 
     /// Records that a replica of this node could not be opened. It is announced as quarantined.
     fn set_failed(&self, group: &str, id: u64, error: &HostError) {
-        let damaged = matches!(error, HostError::Store { fault: store::Fault::Corrupt(_), .. });
-        let is_retried =
-            matches!(error, HostError::Store { fault: store::Fault::Io(_), .. } | HostError::Timeout { .. });
-        self.failed().insert(group.to_owned(), Failed { id, why: error.to_string(), damaged, is_retried });
+        let (damaged, is_retried, cause) = match error {
+            HostError::Store { fault: store::Fault::Corrupt(_), .. } => (true, false, None),
+            HostError::LogLost { .. } => (true, false, Some(QuarantineCause::LogLost)),
+            HostError::Store { .. } => (false, true, Some(QuarantineCause::Disk)),
+            HostError::Timeout { .. } => (false, true, None),
+            HostError::Start { .. } => (false, false, None),
+        };
+        self.failed()
+            .insert(group.to_owned(), Failed { id, why: error.to_string(), damaged, is_retried, cause });
         self.changes.notify();
     }
 
@@ -369,6 +380,7 @@ impl Node {
             id: failed.id,
             quarantined: Some(failed.why.clone()),
             damaged: failed.damaged.then(|| failed.why.clone()),
+            cause: failed.cause,
             ..ReplicaStatus::default()
         }));
         all.sort_by(|one, other| one.group.cmp(&other.group));

@@ -189,6 +189,7 @@ impl Operations {
             busy: self.endpoint.busy(),
             restarts,
             quarantined: self.endpoint.quarantined(),
+            cause: self.endpoint.quarantine_cause(),
             damaged: self.state.upgrade().and_then(|state| state.damage()).map(|fault| fault.to_string()),
             poison: *self.endpoint.poison.lock().unwrap_or_else(PoisonError::into_inner),
             ..ReplicaStatus::default()

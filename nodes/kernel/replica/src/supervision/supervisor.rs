@@ -8,9 +8,11 @@ use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 use consensus::{StartError, StopReason};
+use group::QuarantineCause;
 use group::engine::{AnyEngine, Checkpoint, Committed, Halt, Listener};
 use group::{Client, Credentials};
 use ractor::{Actor, ActorProcessingErr, ActorRef, SupervisionEvent};
+use store::Fault;
 use tokio::sync::{Semaphore, mpsc};
 use tokio::task::JoinHandle;
 
@@ -92,15 +94,17 @@ pub(crate) struct SupervisorState {
 enum Failure {
     /// It needs another release.
     Unsupported(String),
-    Other(String),
+    /// With its cause, if that is known.
+    Other(String, Option<QuarantineCause>),
 }
 
 impl From<StopReason> for Failure {
     fn from(reason: StopReason) -> Self {
         match reason {
             StopReason::Unsupported(_) => Self::Unsupported(reason.to_string()),
-            StopReason::Failed(_) | StopReason::Store(_) | StopReason::ShutDown => {
-                Self::Other(reason.to_string())
+            StopReason::Store(_) => Self::Other(reason.to_string(), Some(QuarantineCause::Disk)),
+            StopReason::Failed(_) | StopReason::Corrupt(_) | StopReason::ShutDown => {
+                Self::Other(reason.to_string(), None)
             }
         }
     }
@@ -113,8 +117,15 @@ impl From<ActorProcessingErr> for Failure {
                 error.downcast_ref(),
                 Some(Halt::Unsupported { .. } | Halt::OtherRules(_) | Halt::Outdated)
             );
+        let is_of_disk = matches!(error.downcast_ref(), Some(Fault::Io(_) | Fault::DiskFull(_)))
+            || matches!(error.downcast_ref(), Some(Halt::Store(Fault::Io(_) | Fault::DiskFull(_))))
+            || matches!(error.downcast_ref(), Some(StartError::Store(_)));
         let why = error.to_string();
-        if unsupported { Self::Unsupported(why) } else { Self::Other(why) }
+        if unsupported {
+            Self::Unsupported(why)
+        } else {
+            Self::Other(why, is_of_disk.then_some(QuarantineCause::Disk))
+        }
     }
 }
 
@@ -345,7 +356,7 @@ impl SupervisorState {
             self.retry_later(myself);
             return;
         }
-        let why = match failure {
+        let (why, cause) = match failure {
             Failure::Unsupported(why) => {
                 let other_rules =
                     self.plan.endpoint.other_rules.lock().unwrap_or_else(PoisonError::into_inner).clone();
@@ -356,7 +367,7 @@ impl SupervisorState {
                 myself.send_after(self.plan.endpoint.limits.backoff_max, || SupervisorMessage::Open);
                 return;
             }
-            Failure::Other(why) => why,
+            Failure::Other(why, cause) => (why, cause),
         };
         let name = &self.plan.name;
         tracing::error!(group = %name, why, "a replica failed");
@@ -367,7 +378,13 @@ impl SupervisorState {
         self.failures.push_back(now);
         if self.failures.len() > self.plan.endpoint.limits.reopens_max {
             tracing::error!(group = %self.plan.name, why, "the replica is quarantined");
-            self.plan.endpoint.set(ReplicaState::Quarantined(why));
+            // A store keeps its fault until it is opened again, and other failures may only follow from it.
+            let cause = match self.store_health() {
+                Ok(()) => cause,
+                Err(Fault::Io(_) | Fault::DiskFull(_)) => Some(QuarantineCause::Disk),
+                Err(Fault::Corrupt(_)) => None,
+            };
+            self.plan.endpoint.set(ReplicaState::Quarantined(why, cause));
             self.retry_later(myself);
         } else {
             let pause = self.plan.endpoint.limits.backoff(self.failures.len().try_into().unwrap_or(u32::MAX));
@@ -375,11 +392,14 @@ impl SupervisorState {
         }
     }
 
+    fn store_health(&self) -> Result<(), Fault> {
+        self.plan.log.health().and_then(|()| self.plan.state.health())
+    }
+
     /// Opens a quarantined replica later. Damaged data does not heal: such a replica is replaced by another one.
     fn retry_later(&self, myself: &ActorRef<SupervisorMessage>) {
         let plan = &self.plan;
-        let store = plan.log.health().and_then(|()| plan.state.health());
-        if plan.state.damage().is_none() && !matches!(store, Err(store::Fault::Corrupt(_))) {
+        if plan.state.damage().is_none() && !matches!(self.store_health(), Err(Fault::Corrupt(_))) {
             myself.send_after(plan.endpoint.limits.backoff_max, || SupervisorMessage::Open);
         }
     }

@@ -209,7 +209,7 @@ fn prepare(tree: &Path) -> std::io::Result<()> {
 /// Has the data file written again when it is opened next, also by another process. A full disk is no reason: the writes have
 /// failed before they reached the page cache, and filling the holes of the file would need more space.
 pub(super) fn mark_dirty(tree: &Path, fault: &Fault) {
-    if matches!(fault, Fault::Io(_)) && !fault.is_disk_full() {
+    if matches!(fault, Fault::Io(_)) {
         // A disk that takes no empty file has been remounted read-only, which empties the page cache before the next write.
         let _ = File::create(tree.join(DIRTY_FILE));
     }

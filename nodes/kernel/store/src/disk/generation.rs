@@ -260,7 +260,7 @@ impl Generation {
     fn read_failed(&self, fault: &Fault) {
         match fault {
             Fault::Corrupt(_) => self.database.note_damage(fault),
-            Fault::Io(_) => self.database.poison(fault),
+            Fault::Io(_) | Fault::DiskFull(_) => self.database.poison(fault),
         }
     }
 

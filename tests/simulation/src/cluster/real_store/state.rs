@@ -301,7 +301,9 @@ fn compare(after: &str, found: &[Row], modelled: &[Row]) {
 /// Removes the host's path from a fault, because it differs between runs. No fault of a run may damage a store.
 fn expected(fault: Fault) -> Fault {
     match fault {
-        Fault::Io(text) => Fault::Io(text.rsplit(": ").next().unwrap_or_default().to_owned()),
+        Fault::Io(text) | Fault::DiskFull(text) => {
+            Fault::Io(text.rsplit(": ").next().unwrap_or_default().to_owned())
+        }
         Fault::Corrupt(text) => {
             panic!("a store is damaged: {}", text.rsplit("/state/").next().unwrap_or_default())
         }
