@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use proc_macro2::{TokenStream, TokenTree};
 use regex::Regex;
-use syn::{Attribute, ImplItem, Item, ItemImpl, ItemMacro, Stmt, UseTree};
+use syn::{Attribute, ImplItem, Item, ItemImpl, ItemMacro, Stmt, UseTree, Visibility};
 
 /// Other files are not parsed, to save time. A name that is defined in one of them cannot be resolved, which fails the test.
 static RELEVANT: LazyLock<Regex> = LazyLock::new(|| {
@@ -36,6 +36,8 @@ pub struct Module {
     /// The name of the service, and the types of its messages, for each `contract!` by its struct.
     pub contracts: BTreeMap<String, (String, Vec<syn::Type>)>,
     imports: Vec<(String, Vec<String>)>,
+    /// The names that it imports without `pub`.
+    private_imports: BTreeSet<String>,
     globs: Vec<Vec<String>>,
 }
 
@@ -99,6 +101,11 @@ impl Source {
             Some(_) => imports.find_map(|(_, import)| self.follow(module, import, asked)),
             None => found.globs.iter().find_map(|glob| {
                 let from = self.follow(module, glob, asked)?;
+                // Only a module inside another sees its private imports.
+                let is_inside = module.starts_with(&format!("{from}::"));
+                if !is_inside && self.modules.get(&from)?.private_imports.contains(name) {
+                    return None;
+                }
                 self.member(&from, name, asked)
             }),
         };
@@ -140,7 +147,15 @@ impl Source {
 
     fn add_unnamed(&mut self, path: &str, module: &mut Module, item: Item, folder: &Path) {
         match item {
-            Item::Use(one) if is_released(&one.attrs) => module.import(&one.tree, Vec::new()),
+            Item::Use(one) if is_released(&one.attrs) => {
+                let known = module.imports.len();
+                module.import(&one.tree, Vec::new());
+                if matches!(one.vis, Visibility::Inherited) {
+                    module
+                        .private_imports
+                        .extend(module.imports[known..].iter().map(|(name, _)| name.clone()));
+                }
+            }
             // The kernel's test benches are compiled for a release, but not linked into it.
             Item::Mod(one) if is_released(&one.attrs) && one.ident != "testing" => {
                 let (path, folder) = (format!("{path}::{}", one.ident), folder.join(one.ident.to_string()));

@@ -96,6 +96,20 @@ fn changes(old: &Schema, new: &Schema) -> Vec<String> {
 }
 
 #[test]
+fn a_glob_exports_no_private_import() {
+    let text = "mod search { pub struct Night; }
+        mod contract {
+            mod calendar { use crate::search::Night; }
+            mod stay { pub struct Night; }
+            pub use calendar::*;
+            pub use stay::*;
+        }";
+    let path: syn::Path = syn::parse_str("contract::Night").unwrap();
+    let resolved = Source::of_text("inn", text).resolve("inn", &path);
+    assert_eq!(resolved.as_deref(), Some("inn::contract::stay::Night"));
+}
+
+#[test]
 fn appending_renaming_and_migrating_are_allowed() {
     let table: &[Edits<'_>] = &[
         &[],

@@ -110,238 +110,109 @@ mod transfer;
 mod translated;
 mod write_off;
 
-pub use address::PostalAddress;
-pub use adjustment::{
-    ADJUSTMENT_PAGE_MAX, Adjustment, AdjustmentKind, AdjustmentPage, AdjustmentPosition, AdjustmentTotal,
-    ListAdjustments, ListedAdjustment, PriceAgreement,
-};
-pub use applied::AwaitPaymentApplied;
-pub use ari::{Ari, AriNight, AriPlan, AriRate, GetAri, InexpressibleRule, WatchAri};
-pub use billing::{Billing, InvoicedBy};
-pub use block::{
-    BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
-    BlockDetails, BlockExposure, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockExposure,
-    GetBlockInvitation, GetBlockedRooms, ListBlockReservations, ListBlocks, ListChangedBlocks, PutBlock,
-    ReleaseBlock, ReplaceBlockLink, RoomNights, block_code,
-};
-pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms, LATE_ENTRY_DAYS};
-pub use booker::{Booker, Guest, GuestDetail, GuestName, Requests};
-pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservations};
-pub use booking_items::{BookingItem, Payout, SettleBookings};
-pub use booking_origin::BookingOrigin;
-pub use booking_terms::BookingTerms;
-pub use books::{
-    ACCOUNT_ENTRY_PAGE_MAX, AccountEntryPage, BooksFilter, FolioLinePage, LinePosition, ListAccountEntries,
-    ListFolioLines, ListedLine,
-};
-pub use calendar::{
-    CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
-    CalendarOutcome, CalendarRooms, GetCalendar, GetCalendarVersion, Nights, RestrictionsChange, SetCalendar,
-};
-pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
-pub use cash_book::{
-    CASH_AMOUNT_MAX, CASH_PAGE_MAX, CASH_REASON_CHARS_MAX, CashDay, CashEntry, CashKind, CashOfPerson,
-    CashRefusal, GetCashDay, RecordCash, ReverseCashEntry, TransferredCashEntry,
-};
-pub use change::{
-    AddStays, AgreedPrice, AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay,
-    ChangedReservation, Changes, PendingChange, PreviewPrice, StayChange, WithdrawChange,
-};
-pub use channel_values::cleaned_requests;
-pub use collection::{
-    CardSaved, Collection, PaymentRequest, RequestPayment, RequestReason, RetryCharge, SavedCard, WaiveFees,
-};
-pub use combined::{PARTS_MAX, RoomChoice};
-pub use company::{
-    COMPANIES_MAX, Company, CompanyDetails, CompanyKind, CompanyPays, CompanyRefusal, CreateCompany,
-    GetCompany, ListCompanies, SetCompany, UpdateCompany,
-};
-pub use company_account::{
-    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
-    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
-    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
-    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
-    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
-};
-pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
-pub use correspondence::Correspondence;
-pub use day::{
-    BookingSummary, Day, DayList, FoundStays, GetDay, GetDayList, KeysObstacle, ListDoorAccess,
-    ListPaymentRequests, ListStays, ListedStay, Occupant, TASKS_LISTED_MAX,
-};
-pub use deposit::{BankAccount, Deposit, TransferTerms};
-pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, Undo};
-pub use details::{
-    DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
-    VAT_ID_CHARS_MAX,
-};
-pub use discount::DiscountSize;
+pub use address::*;
+pub use adjustment::*;
+pub use applied::*;
+pub use ari::*;
+pub use billing::*;
+pub use block::*;
+pub use book_for_guest::*;
+pub use booker::*;
+pub use booking_filter::*;
+pub use booking_items::*;
+pub use booking_origin::*;
+pub use booking_terms::*;
+pub use books::*;
+pub use calendar::*;
+pub use calendar_history::*;
+pub use cash_book::*;
+pub use change::*;
+pub use channel_values::*;
+pub use collection::*;
+pub use combined::*;
+pub use company::*;
+pub use company_account::*;
+pub use confirm::*;
+pub use correspondence::*;
+pub use day::*;
+pub use deposit::*;
+pub use desk::*;
+pub use details::*;
+pub use discount::*;
 pub use domain::{FeeKind, Payer};
-pub use dues::{Dues, LostChange};
-pub use emergency_list::{EmergencyList, GetEmergencyList};
-pub use enquiry::{
-    DismissEnquiries, ENQUIRIES_MAX, Enquiry, EnquiryDetails, EnquiryRefusal, EraseEnquiry, FindEnquiries,
-    GetEnquiry, ListEnquiries, SendEnquiry, SentEnquiry,
-};
-pub use external::{
-    EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalReservation, ExternalStatus,
-    ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
-    Recorded, Source,
-};
-pub use extras::ExtraChoice;
-pub use feed::{
-    BookClosure, BusyPeriod, BusyPeriods, Closure, ClosureStay, DismissFeedTasks, FeedKey, FeedReading,
-    FeedTask, FeedTaskKind, FeedZone, ForgetFeed, GetFeedKey, GetFeedZone, ListBusyPeriods, ListClosures,
-    REOPENING_SECS, RecordPublication, ReplaceFeedKey, ReportFeed,
-};
-pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure, Statistic};
-pub use folio::{Folio, FolioItem, FolioLine, LineReference};
-pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
-pub use goodwill::{BeyondCredit, ExplainRefund, PrepareRefund, PreparedRefund};
-pub use guest_record::{
-    ALIASES_MAX, AddGuestNote, ChangedGuest, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote,
-    GuestPage, GuestPosition, GuestRecord, IMPORTED_NAME, ListChangedGuests, ListGuestReservations,
-    ListGuests, MERGED_MAX, MergeGuests, RemoveGuestNote, UpdateGuest,
-};
-pub use head_count::{HeadCount, ListHeadCounts};
-pub use hold::{
-    Cancel, CancelRoom, GetReservation, GetReservationByLink, GetReservations, Hold, UpdateReservation,
-    VisitorAddress, is_visitor,
-};
-pub use hotel::{
-    AddRoomType, DeskHotel, FeaturesInUse, GetDeskHotel, GetHotel, GetManagedHotel, HotelSummary, IMPORT_MAX,
-    ImportHotels, Imported, ListHotelSummaries, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
-};
-pub use housekeeping::{
-    CloseFault, FaultInput, GetMinibar, MINIBAR_QUANTITY_MAX, MinibarLine, MinibarStay, PostMinibar,
-    ROOM_FAULTS_MAX, ReportFault, RoomFault, UndoMinibar,
-};
-pub use invalid::InvalidField;
-pub use invoice::{
-    Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, Invoice, InvoiceContent,
-    InvoiceDocument, InvoiceForm, InvoiceLine, InvoiceOriginal, InvoicePayment, InvoiceReference,
-    InvoiceStatus, InvoiceSubject, InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice,
-    IssuedFiles, IssuedInvoice, LineTax, ListInvoiceOriginals, ListInvoices, ListReservationInvoices,
-    Recipient, Seller, VatAmount,
-};
-pub use invoice_gap::{InvoiceGap, WithheldInvoice};
-pub use invoice_issue::{ListMissingInvoices, MissingInvoice};
-pub use invoiced::Invoiced;
-pub use journal::{
-    Balances, BooksStatus, ClosedDays, DayChainPage, DaySeal, GetBalances, GetDayChain, GetJournal,
-    JOURNAL_PAGE_MAX, JournalEntry, JournalPage, JournalPosition, JournalPosting, LEDGER_PAGE_MAX,
-    LedgerAccount, ListClosedDays, Origin, Subject,
-};
-pub use kept_reply::KeepReply;
-pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
-pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
-pub use lost_period::{
-    AwaitNumbers, CloseLostPeriod, HeldCharge, HotelLoss, Pulse, ReportLoss, ReportMissingData,
-};
-pub use mandate::Mandate;
-pub use message::{
-    GuestMessage, MESSAGE_CHARS_MAX, MESSAGES_MAX, MessageHandled, MessageRefusal, MessageStatus,
-    MessageSubject, MessageText, SUBJECT_CHARS_MAX, SendKeys, SendMessage,
-};
-pub use money_input::{
-    CashEntryCreate, CompanyInvoiceCreate, CompanyPaymentCreate, CompanyTransfer, CompanyWriteOffCreate,
-    EntryNumber, ManualCashKind, PaymentLinkCreate, PaymentReference, SaleReverse, SavedCardCharge,
-};
-pub use night_set::NightSet;
-pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, NoteText};
-pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber, TypedBookingNumber};
-pub use offer::{
-    GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
-};
-pub use open_payment::{MoveCredit, PaymentOpening, RecordPayment, StartPayment};
-pub use option::{Deadline, ExtendDeadline, ListDeadlines};
-pub use owner::Owner;
-pub use part::BookedPart;
-pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting, SplitLine};
-pub use payment::{
-    GetPayable, PaymentAccepted, PaymentFailed, PaymentSucceeded, PaymentVoided, RefundChanged,
-    ReplacingPayment,
-};
-pub use payment_page::{PAYMENT_PAGE, is_web_url};
-pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
-pub use portal::{
-    ApplyChannelBooking, BookingPreview, DismissChannelBooking, DoubtfulPair, PortalProgress, PortalRecord,
-    PortalStay, PreviewChannelBookings, ReportPortals,
-};
-pub use portal_entry::{PortalEntry, SetPortal};
-pub use portal_money::{ExternalAmount, PortalMoney};
-pub use post_line::{
-    DESCRIPTION_CHARS_MAX, GetFolioLine, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine,
-    REASON_CHARS_MAX, ReverseLine,
-};
-pub use posting_input::{
-    ChargeInput, DiscountInput, LineNumber, LineNumbers, ListedItemInput, Reason, ReasonInput, RefundExplain,
-    TaxWaiverInput, WriteOffInput,
-};
-pub use privacy::{
-    BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
-    FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
-    RequestVacuum, RetentionPosition, StopHotelMails,
-};
-pub use received::{PaymentOutcome, ReceivedPayment, Refund, RefundStatus};
-pub use reconciliation::{
-    BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
-    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcilePayment, ReconcileRecoveryRecord,
-    ResumeCharges, ResumeSales,
-};
-pub use refusal::{CurrencyUse, Refusal};
-pub use register::{
-    GetRegistrationForms, GetRegistrations, IdentityDocument, IdentityDocumentKind, ListRegister,
-    PersonDetail, REGISTER_PAGE_MAX, REGISTERED_MAX, Register, RegisterEntry, RegisterPosition,
-    RegisteredPerson, Registration, RegistrationForms, Sex,
-};
-pub use registered::{FindRegistered, FoundPerson, RegisteredPage};
-pub use reinstate::{CancelledRoom, NotReinstatable, REINSTATEMENTS_MAX, Reinstate, ReinstateRoom};
-pub use report::{
-    AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, GroupFigures, NightAudit, Overbooking,
-    PICK_UP_DAYS, PaymentFigures, PaymentKind, Performance, Report, ReportDay, TaxFigures, TouristTaxFigures,
-};
-pub use reservation::Reservation;
-pub use revenue::{Reduction, Revenue, RevenueKind, tourist_taxes_with_vat, vat_due_on};
-pub use review::ReviewStay;
-pub use room::{
-    AddOutage, AddRooms, Condition, EndOutage, GetRooms, ListRooms, NUMBERED_ROOMS_MAX, Outage, OutageInput,
-    ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomInput, RoomSelection, RoomStatus, SetCondition, Signature,
-    UpdateRoom,
-};
-pub use rooming_list::{
-    BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
-};
-pub use sale::{
-    GetSale, ListChangedSales, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX,
-    SALE_PAGE_MAX, SALE_QUANTITY_MAX, Sale, SaleLine, SaleRefusal, SaleReversal,
-};
-pub use schedule::{PaymentSchedule, ScheduledCharge};
-pub use settings::{Configure, Reindex, Settings};
-pub use state::{CancelledBy, CancelledCharges, Settlement, State, Status, StayState, StayStatus};
-pub use stay::{Night, Stay, continued_stays};
-pub use stay_progress::{Door, StayOutline, StayProgress};
-pub use surge::{ReviewSurge, SURGE_REVIEW_MAX, SurgeReview};
-pub use tape_chart::{
-    AssignRoom, Bar, CHART_NIGHTS_MAX, ChartChanges, GetChartChanges, GetChartRows, GetTapeChart,
-    RoomWarning, SwapRooms, SwappedStay, TapeChart,
-};
-pub use tax_change::{
-    GetTaxProgress, PreviewTaxes, RETAXED_SHOWN, RetaxedReservation, TaxPreview, TaxProgress,
-};
-pub use test_clock::{
-    AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime, GetTestClock, ListTestClocks,
-    TEST_CLOCK_DAYS_MAX, TestClock,
-};
-pub use text_field::TextField;
-pub use timeline::{TimelineEntry, TimelineEvent};
-pub use totals::{Automatic, Totals};
-pub use transfer::{
-    ARCHIVE_VERSION, BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, RecordOriginal,
-    RecordPage, RecordPosition, TransferredBooks, TransferredEntry, TransferredRecord,
-    TransferredReservation,
-};
-pub use write_off::{WriteOff, WriteOffCompanyItem, WriteOffKind};
+pub use dues::*;
+pub use emergency_list::*;
+pub use enquiry::*;
+pub use external::*;
+pub use extras::*;
+pub use feed::*;
+pub use figures::*;
+pub use folio::*;
+pub use going_live::*;
+pub use goodwill::*;
+pub use guest_record::*;
+pub use head_count::*;
+pub use hold::*;
+pub use hotel::*;
+pub use housekeeping::*;
+pub use invalid::*;
+pub use invoice::*;
+pub use invoice_gap::*;
+pub use invoice_issue::*;
+pub use invoiced::*;
+pub use journal::*;
+pub use kept_reply::*;
+pub use link::*;
+pub use list::*;
+pub use lost_period::*;
+pub use mandate::*;
+pub use message::*;
+pub use money_input::*;
+pub use night_set::*;
+pub use note::*;
+pub use number::*;
+pub use offer::*;
+pub use open_payment::*;
+pub use option::*;
+pub use owner::*;
+pub use part::*;
+pub use payer::*;
+pub use payment::*;
+pub use payment_page::*;
+pub use policy::*;
+pub use portal::*;
+pub use portal_entry::*;
+pub use portal_money::*;
+pub use post_line::*;
+pub use posting_input::*;
+pub use privacy::*;
+pub use received::*;
+pub use reconciliation::*;
+pub use refusal::*;
+pub use register::*;
+pub use registered::*;
+pub use reinstate::*;
+pub use report::*;
+pub use reservation::*;
+pub use revenue::*;
+pub use review::*;
+pub use room::*;
+pub use rooming_list::*;
+pub use sale::*;
+pub use schedule::*;
+pub use settings::*;
+pub use state::*;
+pub use stay::*;
+pub use stay_progress::*;
+pub use surge::*;
+pub use tape_chart::*;
+pub use tax_change::*;
+pub use test_clock::*;
+pub use text_field::*;
+pub use timeline::*;
+pub use totals::*;
+pub use transfer::*;
+pub use write_off::*;
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
 use domain::{Hotel, ReservationId};
